@@ -58,7 +58,7 @@ groups:
       - alert: CofferHealthWarning
         expr: >-
           max by (job, condition) (coffer_health_condition{severity="warning",
-          condition!~"NODES_DOWN|NODES_SLOW|NO_LEADER|DRIVES_OUT_OF_SERVICE|REPLICAS_BEHIND|SEAL_LOST|SWEEP_PAUSED|EVENTS_DROPPED|CERTIFICATE_.*"}) > 0
+          condition!~"NODES_DOWN|NODES_SLOW|NO_LEADER|DRIVES_OUT_OF_SERVICE|SEAL_LOST|SWEEP_PAUSED|EVENTS_DROPPED|CERTIFICATE_.*"}) > 0
         for: 1h
         labels: { severity: ticket }
         annotations:

@@ -133,7 +133,7 @@ final class AccountServices {
     return known;
   }
 
-  private static S3Response stsRefusal(S3Request request, Throwable failure) {
+  static S3Response stsRefusal(S3Request request, Throwable failure) {
     var answer = new StsAnswer(request);
     return switch (failure) {
       case StsException refused -> answer.refusal(refused);

@@ -276,6 +276,14 @@ public final class IndexNode implements AutoCloseable {
         .toList();
   }
 
+  /**
+   * An index in the region's log, at or after the last change of keys, users or policies that this
+   * node has applied. Never blocks.
+   */
+  public long lastKeyChange() {
+    return keyRing.lastChange();
+  }
+
   /** Opens the rows of batch jobs; call it once. */
   public JobRows jobRows() {
     return new ReplicatedJobRows(Objects.requireNonNull(rows.get(REGION)), calls, this::require);

@@ -13,6 +13,7 @@ import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +31,10 @@ final class ReplicatedKeyRing implements KeyRing {
   /** Time that a writer waits for the local copy to reflect its own write. */
   private static final Duration CATCH_UP = Duration.ofSeconds(2);
 
+  /** The rows that say when a key was last used. They change often, and grant or deny nothing. */
+  private static final List<byte[]> LAST_USES =
+      List.of(RowKeys.keyRing("iam-use/"), RowKeys.keyRing("key-use/"));
+
   private final IndexRows stored;
   private final List<CatchUp> catchingUp = new ArrayList<>();
   private volatile RingRows rows = RingRows.EMPTY;
@@ -37,6 +42,7 @@ final class ReplicatedKeyRing implements KeyRing {
   private volatile boolean complete;
   private volatile long revision;
   private volatile long position;
+  private volatile long lastChange;
 
   /** A writer that waits until {@code seen} holds for the local copy. */
   private record CatchUp(BooleanSupplier seen, CompletableFuture<Boolean> done) {}
@@ -79,9 +85,15 @@ final class ReplicatedKeyRing implements KeyRing {
     return complete;
   }
 
+  /** As {@link IndexNode#lastKeyChange}. */
+  long lastChange() {
+    return lastChange;
+  }
+
   private synchronized void reload() {
     long index = stored.applied().index();
     become(stored.read(ReplicatedKeyRing::load), index);
+    lastChange = index;
   }
 
   private static RingRows load(IndexView view) {
@@ -114,6 +126,13 @@ final class ReplicatedKeyRing implements KeyRing {
               : next.without(key);
     }
     become(next, index);
+    if (!ours.keySet().stream().allMatch(ReplicatedKeyRing::isLastUse)) {
+      lastChange = index;
+    }
+  }
+
+  private static boolean isLastUse(byte[] key) {
+    return LAST_USES.stream().anyMatch(prefix -> Arrays.mismatch(key, prefix) == prefix.length);
   }
 
   private synchronized void become(RingRows next, long index) {

@@ -6,6 +6,7 @@ import coffer.audit.AuditTrail;
 import coffer.http.Gateway;
 import coffer.http.KeyServiceGateway;
 import coffer.http.Monitoring;
+import coffer.http.RevocationGate;
 import coffer.http.admin.AdminAccess;
 import coffer.http.auth.SessionTickets;
 import coffer.http.auth.admission.Admission;
@@ -82,6 +83,7 @@ final class KeyServices {
   private final NodeSettings settings;
   private final Clock clock;
   private final NodeComponents base;
+  private final NodeHealth health;
   private final BiConsumer<String, AutoCloseable> stopWith;
   private final SecureRandom random = new SecureRandom();
   private final Metrics metrics = new Metrics();
@@ -114,6 +116,7 @@ final class KeyServices {
     this.settings = settings;
     this.clock = clock;
     this.base = base;
+    this.health = health;
     this.stopWith = stopWith;
     var index = base.index();
     // A node whose log has failed may still reach a leader.
@@ -432,11 +435,14 @@ final class KeyServices {
     if (traces.isPresent()) {
       listener = Optional.of(traces.get().listener(listener));
     }
+    var gate =
+        new RevocationGate(
+            handler, health::keysCatchingUp, metrics, clock, base.system().executionContext());
     HttpServer.Bound bound;
     try {
       bound =
           StartupFutures.on(
-              HttpServer.bind(base.system(), where, handler, listener).toCompletableFuture());
+              HttpServer.bind(base.system(), where, gate::handle, listener).toCompletableFuture());
     } catch (RuntimeException failed) {
       throw ListenFailure.of(settings.host(), settings.port(), failed);
     }

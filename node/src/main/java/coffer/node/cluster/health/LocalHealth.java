@@ -13,6 +13,7 @@ import coffer.node.cluster.status.ClusterStatusSource.Copies;
 import coffer.node.cluster.status.Findings;
 import coffer.node.cluster.status.NodeStatus;
 import coffer.node.cluster.status.OverloadReport;
+import coffer.node.cluster.status.Progress;
 import coffer.node.config.NodeSettings;
 import coffer.node.index.GroupRows;
 import coffer.node.index.IndexNode;
@@ -48,6 +49,7 @@ final class LocalHealth implements AutoCloseable {
   private final ReadFindings reads;
   private final List<CensusTaker> takers;
   private final BackgroundWork work;
+  private final TrialWrites trialWrites;
   private final ClusterStatusSource source;
   private volatile Supplier<Optional<OverloadReport>> overload = Optional::empty;
   private volatile List<String> emptyGroups = List.of();
@@ -73,6 +75,7 @@ final class LocalHealth implements AutoCloseable {
             .map(rows -> new CensusTaker(rows, nodes, reads::withoutCopy, recount, parts.workers()))
             .toList();
     disk.onServiceChange(() -> takers.forEach(CensusTaker::restart));
+    trialWrites = new TrialWrites(settings.data(), index::appliedEntries, System::nanoTime);
     work = new BackgroundWork(parts, groups);
     source = new ClusterStatusSource(members, index, disk, parts.time(), settings.rootKey());
   }
@@ -81,6 +84,16 @@ final class LocalHealth implements AutoCloseable {
   void start(Duration scrubPause) {
 
     work.start(scrubPause);
+    trialWrites.start(parts.workers());
+  }
+
+  boolean isDiskStalled() {
+    return trialWrites.isStalled();
+  }
+
+  /** Whether the data folder answers, and any drive is in service. Never blocks. */
+  boolean canWrite() {
+    return !isDiskStalled() && disk.status().stream().anyMatch(drive -> drive.state().inService());
   }
 
   void watchOverload(Supplier<Optional<OverloadReport>> from) {
@@ -134,8 +147,8 @@ final class LocalHealth implements AutoCloseable {
   }
 
   /** Never blocks. */
-  Findings findings() {
-    return findings(index.view().map(), disk.drivesAbsent(), censuses());
+  Findings findings(Progress progress) {
+    return findings(index.view().map(), disk.drivesAbsent(), censuses(), progress);
   }
 
   List<Census> censuses() {
@@ -154,8 +167,8 @@ final class LocalHealth implements AutoCloseable {
         : Optional.of(new Activity(Activity.Kind.MOVE.label(), percent, null, null, null));
   }
 
-  /** As {@link #findings()}, with what the caller has looked up already. */
-  Findings findings(ClusterMap map, int drivesAbsent, List<Census> censuses) {
+  /** As {@link #findings(Progress)}, with what the caller has looked up already. */
+  Findings findings(ClusterMap map, int drivesAbsent, List<Census> censuses, Progress progress) {
     var damage = groups.stream().map(GroupRows::damage).toList();
     var swept = parts.quarantine().state();
     return new Findings(
@@ -166,6 +179,7 @@ final class LocalHealth implements AutoCloseable {
         !room.forChanges() || disk.isFull() || MinRedundancy.lacksRoom(disk, map),
         disk.isOpened() && disk.isRoomScarce(),
         !index.writable(),
+        progress,
         damage.contains(GroupRows.Damage.LASTING),
         damage.contains(GroupRows.Damage.REPAIRING),
         emptyGroups,
@@ -189,6 +203,7 @@ final class LocalHealth implements AutoCloseable {
 
   @Override
   public void close() {
+    trialWrites.close();
     work.close();
     takers.forEach(CensusTaker::close);
   }

@@ -194,7 +194,17 @@ public final class NodeHealth implements AutoCloseable {
 
   /** Whether this node can serve any bucket. */
   public boolean ready() {
-    return survey.ready();
+    return local.canWrite() && survey.ready();
+  }
+
+  /**
+   * Empty if this node's keys, users and policies are current. Otherwise the wait for them, which
+   * ends with false if requests must be refused.
+   */
+  public Optional<CompletionStage<Boolean>> keysCatchingUp() {
+    return survey instanceof PeerSurvey cluster && !cluster.keys().isFresh()
+        ? Optional.of(cluster.keys().awaitFresh())
+        : Optional.empty();
   }
 
   /** Number of other nodes that are not down. */

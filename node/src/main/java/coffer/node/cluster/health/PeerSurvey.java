@@ -27,6 +27,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * The survey of a cluster. Each node looks after its own copies; once one of them lacks any or is
@@ -52,6 +53,7 @@ final class PeerSurvey implements Survey {
   private final Reachability reachability;
   private final Readiness readiness = new Readiness(System::nanoTime);
   private final OwnReport own;
+  private final ProgressWatch progress;
   private volatile long unmoved = UNCOUNTED;
 
   /** By node id, the number of its calls at the last tick; for the thread that watches. */
@@ -73,11 +75,16 @@ final class PeerSurvey implements Survey {
     index = parts.index();
     workers = parts.workers().group();
     recent = new RecentReports(index.view(), index::known, System::nanoTime);
+    progress = new ProgressWatch(index, local::isDiskStalled);
     reachability =
         new Reachability(
             index.view(),
             peers.calls(),
-            report -> parts.time().observe(report.id(), report.clock()),
+            progress::question,
+            (report, askedNanos) -> {
+              progress.onAnswer(report, askedNanos);
+              parts.time().observe(report.id(), report.clock());
+            },
             System::nanoTime);
     own = new OwnReport(this::report, reporting, System::nanoTime);
   }
@@ -89,7 +96,7 @@ final class PeerSurvey implements Survey {
       unmoved = UNCOUNTED;
     }
     return local.report(
-        local.findings(),
+        local.findings(progress.progress()),
         local.repair(leaving ? unmoved : 0),
         peers.zoneMembers().getAsInt(),
         reachability.unheard());
@@ -101,7 +108,14 @@ final class PeerSurvey implements Survey {
 
   @Override
   public void start() {
-    peers.server().register(ClusterStatusSource.PATH, own);
+    peers
+        .server()
+        .register(
+            ClusterStatusSource.PATH,
+            call -> {
+              progress.onQuestion(call.caller().node(), call.body());
+              return own.handle(call);
+            });
     local.start(Duration.ofMinutes(10));
     workers.every(Reachability.TICK, "calling the other nodes", this::watch);
     // It may wait for the index and for locks, unlike the one that watches the other nodes.
@@ -113,9 +127,20 @@ final class PeerSurvey implements Survey {
 
   private void watch() {
     var _ = own.fresh();
-    reachability.tick(node -> hasCalled(node) || answersRaft(node), own.last());
+    var callers = index.view().all().stream().filter(this::hasCalled).collect(Collectors.toSet());
+    reachability.tick(node -> callers.contains(node) || answersRaft(node), own.last());
+    var self = own.last();
+    var heard = reachability.heard();
+    var reports = reports(self, heard);
+    boolean cutOff = isCutOff(self, reports);
+    var linked = callers.stream().filter(peers.calls()::reachable).map(Member::nodeId);
+    progress.tick(reports, linked.collect(Collectors.toSet()), cutOff);
     // Here, so that a node does not turn unready while the other thread waits.
-    readiness.ready(serves(own.last()));
+    readiness.ready(!cutOff && Readiness.serves(self.id(), reports, heard.unjudged()));
+  }
+
+  KeyFreshness keys() {
+    return progress.keys();
   }
 
   private boolean hasCalled(Member node) {
@@ -132,7 +157,15 @@ final class PeerSurvey implements Survey {
 
   private boolean serves(NodeStatus self) {
     var heard = reachability.heard();
-    return Readiness.serves(self.id(), reports(self, heard), heard.unjudged());
+    var reports = reports(self, heard);
+    return !isCutOff(self, reports) && Readiness.serves(self.id(), reports, heard.unjudged());
+  }
+
+  private boolean isCutOff(NodeStatus self, Reports reports) {
+    return Readiness.isCutOff(
+        self.id(),
+        reports,
+        id -> reports.map().member(id).filter(peers.calls()::reachable).isPresent());
   }
 
   private Reports lastReports() {
@@ -178,6 +211,9 @@ final class PeerSurvey implements Survey {
 
   @Override
   public boolean ready() {
+    if (keys().isOutdated()) {
+      return false;
+    }
     if (readiness.ready(false) || readiness.ready(serves(own.last()))) {
       return true;
     }

@@ -5,6 +5,7 @@ import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.ClusterStatusSource.Copies;
 import coffer.node.cluster.status.Condition;
 import coffer.node.cluster.status.NodeStatus;
+import coffer.node.cluster.status.Progress;
 import coffer.node.cluster.status.Reports;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.Scope;
@@ -103,7 +104,7 @@ final class SoleSurvey implements Survey, LocalCopies.Listener {
     assign(map, absent);
     var censuses =
         local.censuses().stream().flatMap(one -> named.of(one, map, absent).stream()).toList();
-    var findings = local.findings(map, absent, censuses);
+    var findings = local.findings(map, absent, censuses, Progress.ofDisk(local.isDiskStalled()));
     var repair = local.repair(0);
     // The repair learns of a missed write long before the next count.
     if (wasRepairing.getAndSet(repair.missing() > 0) != (repair.missing() > 0)) {

@@ -32,6 +32,10 @@ public enum ConditionKind {
           + " docs/operate/backup.md."),
   LOG_STOPPED(
       Severity.ERROR, "Look for a full or failing disk in the node's log, then restart the node."),
+  DISK_STALLED(
+      Severity.ERROR,
+      "Check the disk or volume of the data folder, and whether its file system is frozen. The node"
+          + " recovers when the disk does."),
   DISK_FULL(
       Severity.ERROR,
       "Delete objects, enlarge the disk, or add drives or nodes. If deletes fail too, remove other"
@@ -57,6 +61,9 @@ public enum ConditionKind {
       Severity.WARNING,
       "If this lasts, check the CPU, memory and network of these nodes. Do not restart them for"
           + " this alone, and stop no others."),
+  NODES_CUT_OFF(
+      Severity.WARNING,
+      "Check that these nodes can connect to the cluster ports of all others, and stop no others."),
   NODES_BELOW_LEVEL(Severity.WARNING, "Upgrade them; the cluster cannot be downgraded."),
   NO_LEADER(
       Severity.WARNING,

@@ -12,6 +12,7 @@ import java.util.Map;
  * @param diskFull whether it refuses new objects for lack of room
  * @param diskLow whether it soon will
  * @param logStopped whether a log takes no more writes until a restart
+ * @param progress absent from earlier versions
  * @param indexDamaged whether it has damaged rows that no other replica can replace
  * @param indexRepairing whether damaged rows are being replaced
  * @param emptyGroups those of its groups that have no bucket
@@ -29,6 +30,7 @@ public record Findings(
     boolean diskFull,
     boolean diskLow,
     boolean logStopped,
+    Progress progress,
     boolean indexDamaged,
     boolean indexRepairing,
     List<String> emptyGroups,
@@ -41,6 +43,7 @@ public record Findings(
     int drivesAbsent,
     boolean strict) {
   public Findings {
+    progress = progress == null ? Progress.UNREPORTED : progress;
     emptyGroups = List.copyOf(emptyGroups);
     censuses = List.copyOf(censuses);
     certificate = certificate == null ? CertificateState.SOUND : certificate;

@@ -40,9 +40,12 @@ final class GroupConditions {
                 ConditionKind.REPLICAS_BEHIND,
                 reports.whose(
                     status ->
-                        !reports.recency().late().contains(status.id())
-                            && status.groups().stream().anyMatch(own -> lags(own, groups))),
-                "The index is more than " + Reports.LAG_MAX + " entries behind on %s."))
+                        !Progress.of(status).groupsBehind().isEmpty()
+                            || (!reports.recency().late().contains(status.id())
+                                && status.groups().stream().anyMatch(own -> lags(own, groups)))),
+                "The index is seconds, or more than "
+                    + Reports.LAG_MAX
+                    + " entries, behind on %s."))
         .flatMap(part -> part);
   }
 

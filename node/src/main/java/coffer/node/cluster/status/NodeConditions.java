@@ -36,6 +36,10 @@ final class NodeConditions {
                 ConditionKind.NODES_BELOW_LEVEL,
                 reports.members().stream().filter(node -> refused.contains(node.nodeId())).toList(),
                 "A release below the cluster's feature level runs on %s, and cannot take part."),
+            about(
+                ConditionKind.NODES_CUT_OFF,
+                reports.finding(found -> found.progress().cutOff()),
+                "The nodes that a write needs are running, but cannot be reached from %s."),
             about(ConditionKind.NODES_JOINING, joining, "Still joining: %s."),
             about(
                 ConditionKind.ZONE_SPLIT,
@@ -89,6 +93,10 @@ final class NodeConditions {
                 ConditionKind.LOG_STOPPED,
                 reports.finding(Findings::logStopped),
                 "A write to the log has failed on %s, and no more are accepted there."),
+            about(
+                ConditionKind.DISK_STALLED,
+                reports.finding(found -> found.progress().diskStalled()),
+                "Writes to the data folder hang on %s."),
             about(
                 ConditionKind.INDEX_DAMAGED,
                 reports.finding(Findings::indexDamaged),

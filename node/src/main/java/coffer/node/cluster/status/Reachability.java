@@ -17,9 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -53,7 +54,8 @@ public final class Reachability {
 
   private final Members members;
   private final PeerCalls calls;
-  private final Consumer<NodeStatus> answers;
+  private final Supplier<byte[]> questions;
+  private final ObjLongConsumer<NodeStatus> answers;
   private final LongSupplier nanoTime;
   private final AwakeTime awake;
   private final Map<String, Watched> watched = new HashMap<>();
@@ -87,13 +89,19 @@ public final class Reachability {
   private record Question(Duration at, long atNanos, CompletableFuture<Void> over) {}
 
   /**
-   * @param answers receives each report
+   * @param questions gives the body of each question
+   * @param answers receives each report, with the time at which it was asked for
    * @param nanoTime a monotonic clock
    */
   public Reachability(
-      Members members, PeerCalls calls, Consumer<NodeStatus> answers, LongSupplier nanoTime) {
+      Members members,
+      PeerCalls calls,
+      Supplier<byte[]> questions,
+      ObjLongConsumer<NodeStatus> answers,
+      LongSupplier nanoTime) {
     this.members = members;
     this.calls = calls;
+    this.questions = questions;
     this.answers = answers;
     this.nanoTime = nanoTime;
     awake = new AwakeTime(nanoTime, TICK);
@@ -164,14 +172,14 @@ public final class Reachability {
     }
     var _ =
         calls
-            .call(member, ClusterStatusSource.PATH, new byte[0], TIMEOUT)
+            .call(member, ClusterStatusSource.PATH, questions.get(), TIMEOUT)
             .thenApply(answer -> StatusPage.parse(answer, NodeStatus.class))
             .whenComplete(
                 (report, failure) -> {
                   ended(member, node, question, report, failure);
                   question.over().complete(null);
                 })
-            .thenAccept(answers);
+            .thenAccept(report -> answers.accept(report, question.atNanos()));
     return hopeless ? CompletableFuture.completedFuture(null) : question.over();
   }
 

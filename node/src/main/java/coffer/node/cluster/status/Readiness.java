@@ -4,11 +4,14 @@ import coffer.node.peer.placement.Scope;
 import java.time.Duration;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Whether a node can serve any bucket: whether it reaches the leader of the region, or of a zone
- * that has buckets. An election does not count, since a load balancer would take all nodes out for
- * it at once. Safe for use by several threads.
+ * that has buckets, and is not {@linkplain #isCutOff cut off} from another. An election does not
+ * count, since a load balancer would take all nodes out for it at once. Safe for use by several
+ * threads.
  */
 public final class Readiness {
   /** Longer than an election, and shorter than the time for which requests wait for one. */
@@ -47,16 +50,41 @@ public final class Readiness {
       // Its keys, users and policies are outdated.
       return false;
     }
-    return reports.scopes().stream()
-        .filter(
-            scope -> scope instanceof Scope.Region || !reports.emptyGroups().contains(scope.id()))
-        .map(Scope::id)
+    return groupsInUse(reports)
         .anyMatch(
             group ->
                 follows(self, group, reports, unasked)
                     || reports.byNode().keySet().stream()
                         .filter(id -> id.equals(self) || !reports.isSlow(id))
                         .anyMatch(id -> reports.leads(id, group)));
+  }
+
+  /**
+   * Whether one of the node's groups has a leader, but writes through this node fail: it cannot
+   * call that leader, or it leads and can send copies to no other voter. Raft has a port of its
+   * own, so its heartbeats prove neither. Pure.
+   *
+   * @param reachable whether the node with this id answers calls
+   */
+  public static boolean isCutOff(String self, Reports reports, Predicate<String> reachable) {
+    Predicate<String> isReachablePeer = id -> !id.equals(self) && reachable.test(id);
+    Predicate<NodeStatus.Group> canWrite =
+        replica ->
+            replica.leader().equals(self)
+                ? replica.voters().size() == 1
+                    || replica.voters().stream().anyMatch(isReachablePeer)
+                : isReachablePeer.test(replica.leader());
+    return groupsInUse(reports)
+        .filter(group -> reports.replica(self, group).isPresent())
+        .map(reports::ledVoters)
+        .anyMatch(voters -> !voters.isEmpty() && voters.stream().noneMatch(canWrite));
+  }
+
+  private static Stream<String> groupsInUse(Reports reports) {
+    return reports.scopes().stream()
+        .filter(
+            scope -> scope instanceof Scope.Region || !reports.emptyGroups().contains(scope.id()))
+        .map(Scope::id);
   }
 
   /** A voter forgets a leader that it does not hear from; a listener does not. */

@@ -148,6 +148,22 @@ public record Reports(
         .findFirst();
   }
 
+  /**
+   * The voters' replicas of a group that have a leader, by reports that are new. A listener, and a
+   * voter whose disk hangs, may name a leader that has long gone.
+   */
+  public List<Group> ledVoters(String group) {
+    return byNode.values().stream()
+        .filter(status -> !isSlow(status.id()) && !Progress.of(status).diskStalled())
+        .flatMap(
+            status ->
+                replica(status.id(), group)
+                    .filter(own -> own.voters().contains(status.id()))
+                    .stream())
+        .filter(replica -> !replica.leader().isEmpty())
+        .toList();
+  }
+
   /** Whether the node answers, and says that it leads the group. */
   boolean leads(String nodeId, String group) {
     return replica(nodeId, group).filter(replica -> replica.leader().equals(nodeId)).isPresent();

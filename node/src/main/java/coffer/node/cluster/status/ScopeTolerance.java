@@ -238,7 +238,11 @@ final class ScopeTolerance {
                 node ->
                     reports
                         .findings(node)
-                        .filter(found -> found.logStopped() || found.indexRepairing())
+                        .filter(
+                            found ->
+                                found.logStopped()
+                                    || found.indexRepairing()
+                                    || !found.progress().keepsUpWith(group.name()))
                         .isEmpty())
             .isPresent();
   }

@@ -29,7 +29,9 @@ final class ReachabilityTest {
   private Contact contact = Contact.ANSWERING;
 
   ReachabilityTest() {
-    reachability = new Reachability(cluster.members(), new Calls(), _ -> {}, () -> nanos);
+    reachability =
+        new Reachability(
+            cluster.members(), new Calls(), () -> new byte[0], (_, _) -> {}, () -> nanos);
   }
 
   private final class Calls implements FakePeerCalls {

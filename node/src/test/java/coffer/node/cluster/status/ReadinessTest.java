@@ -27,6 +27,38 @@ final class ReadinessTest {
     assertTrue(serves("c"));
   }
 
+  private boolean isCutOff(String id, String... reachable) {
+    return Readiness.isCutOff(id, cluster.reports(), Set.of(reachable)::contains);
+  }
+
+  @Test
+  void followerMustReachItsLeaderAndTheLeaderAnotherVoter() {
+    assertFalse(isCutOff("c", "a"));
+    assertTrue(isCutOff("c", "b", "c"));
+    assertFalse(isCutOff("a", "b"));
+    assertTrue(isCutOff("a", "a"));
+  }
+
+  @Test
+  void ownZoneMakesUpForTheRegionOnlyIfNobodyKnowsItsLeader() {
+    cluster.emptyGroups.remove("zone/zc");
+    cluster.node("a").down = true;
+    cluster.node("c").leader = "";
+    assertTrue(isCutOff("c", "b"));
+
+    cluster.node("b").down = true;
+    assertFalse(isCutOff("c"));
+  }
+
+  @Test
+  void statusSaysWhyNodesAreNotReady() {
+    cluster.node("b").progress = Progress.ofDisk(true);
+    cluster.node("c").progress = new Progress(false, true, List.of("region"), null, null);
+
+    assertEquals(
+        List.of("DISK_STALLED 1", "NODES_CUT_OFF 1", "REPLICAS_BEHIND 1"), cluster.conditions());
+  }
+
   @Test
   void rolledBackNodeIsNotReady() {
     cluster.nodes.values().forEach(node -> node.rolledBack = List.of("c"));

@@ -46,6 +46,7 @@ final class ReportingNodes {
     boolean compared = true;
     boolean full;
     boolean indexDamaged;
+    Progress progress = Progress.UNREPORTED;
     boolean sweepPaused;
     boolean strict;
     CertificateState certificate = CertificateState.SOUND;
@@ -127,6 +128,7 @@ final class ReportingNodes {
             node.full,
             false,
             false,
+            node.progress,
             node.indexDamaged,
             false,
             List.of(),

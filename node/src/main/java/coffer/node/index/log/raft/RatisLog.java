@@ -66,7 +66,8 @@ public final class RatisLog implements ReplicatedLog {
       RatisMembers members,
       MembershipChanges changes,
       LogGate gate,
-      CatchUp catchUp, GatedServer inbound) {}
+      CatchUp catchUp,
+      GatedServer inbound) {}
 
   public RatisLog(RaftGroupId group) {
     this(group, new FollowerProgress(), voter -> VoterTerms.NOBODY.ask("", voter));
@@ -98,7 +99,8 @@ public final class RatisLog implements ReplicatedLog {
             new MembershipChanges(
                 members, server, group, followers, client, calls::incrementAndGet),
             gate,
-catchUp, inbound);
+            catchUp,
+            inbound);
     gate.attach(appliedMax -> members.standing(appliedMax, followers));
   }
 

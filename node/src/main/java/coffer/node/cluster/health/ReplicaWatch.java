@@ -1,0 +1,109 @@
+package coffer.node.cluster.health;
+
+import coffer.node.cluster.status.NodeStatus;
+import coffer.node.cluster.status.Progress;
+import coffer.node.cluster.status.Reachability;
+import coffer.node.cluster.status.Reports;
+import coffer.node.index.IndexNode;
+import coffer.node.index.log.LogPeer;
+import coffer.node.peer.Member;
+import coffer.node.peer.placement.Scope;
+import coffer.node.runtime.clock.ConditionTimer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Watches whether one replica of this node keeps up with its group, or leads it in vain. */
+final class ReplicaWatch {
+  private static final Logger LOG = LoggerFactory.getLogger(ReplicaWatch.class);
+
+  /** Eight of Raft's heartbeats. */
+  private static final Duration SILENT_AFTER = Duration.ofSeconds(2);
+
+  /** The time that a new leader has to reach this replica. */
+  private static final Duration DETACHED_AFTER = Duration.ofSeconds(4);
+
+  private final IndexNode.Replica replica;
+  private final ReplicaLag lag = new ReplicaLag(System::nanoTime);
+  private final IsolatedLeader isolation = new IsolatedLeader(System::nanoTime);
+  private final ConditionTimer silence =
+      new ConditionTimer(System::nanoTime, Reachability.TICK, DETACHED_AFTER);
+  private volatile boolean detached;
+  private volatile boolean late;
+
+  ReplicaWatch(IndexNode.Replica replica) {
+    this.replica = replica;
+  }
+
+  /**
+   * To be called at each {@link Reachability#TICK}, by one thread. Never blocks.
+   *
+   * @param unlinked as in {@link Progress}
+   */
+  void tick(Reports reports, List<String> unlinked) {
+    var log = replica.log();
+    var led = reports.ledVoters(group());
+    long latest = led.stream().mapToLong(NodeStatus.Group::applied).max().orElse(0);
+    late = lag.isLate(replica.rows().applied().index(), latest);
+    detached =
+        silence.hasLasted(
+            !led.isEmpty() && log.leaderSilence().filter(ReplicaWatch::isBrief).isEmpty());
+
+    var successor =
+        unlinked.isEmpty() || !log.leadership().leader()
+            ? Optional.<String>empty()
+            : betterLeader(reports, unlinked);
+    if (isolation.shouldHandOver(successor.isPresent())) {
+      // A transfer that fails is repeated after a pause.
+      var _ = log.transferLeadership(successor.orElseThrow());
+      LOG.warn(
+          "calls do not pass between this node and {}; handing the leadership of {} over",
+          unlinked,
+          group());
+    }
+  }
+
+  private Optional<String> betterLeader(Reports reports, List<String> unlinked) {
+    var nodes = Scope.parse(group()).among(reports.members());
+    Function<List<String>, Long> countInGroup =
+        ids -> nodes.stream().map(Member::nodeId).filter(ids::contains).count();
+    var voters = replica.log().members().voters().stream().map(LogPeer::id).toList();
+    var silences = replica.log().silences();
+    var others = new ArrayList<IsolatedLeader.Voter>();
+    for (var node : nodes) {
+      var peer = node.raftPeer();
+      if (voters.contains(peer) && isBrief(silences.getOrDefault(peer, SILENT_AFTER))) {
+        var brokenLinks =
+            Optional.ofNullable(reports.byNode().get(node.nodeId()))
+                .filter(report -> !reports.recency().slow().contains(report.id()))
+                .map(NodeStatus::findings)
+                .filter(found -> !found.diskFull() && found.progress().keepsUpWith(group()))
+                .map(found -> found.progress().unlinked())
+                .map(countInGroup);
+        others.add(new IsolatedLeader.Voter(peer, !unlinked.contains(node.nodeId()), brokenLinks));
+      }
+    }
+    return IsolatedLeader.betterLeader(voters.size(), countInGroup.apply(unlinked), others);
+  }
+
+  private static boolean isBrief(Duration silence) {
+    return silence.compareTo(SILENT_AFTER) < 0;
+  }
+
+  String group() {
+    return replica.group();
+  }
+
+  /** Whether the group has a leader from which this replica hears nothing. */
+  boolean isDetached() {
+    return detached;
+  }
+
+  boolean isBehind() {
+    return detached || late;
+  }
+}

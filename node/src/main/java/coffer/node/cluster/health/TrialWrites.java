@@ -1,0 +1,114 @@
+package coffer.node.cluster.health;
+
+import coffer.worker.Worker;
+import coffer.worker.Workers;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out whether writes to the data folder hang, also while no client writes. A worker rewrites
+ * and flushes one block of an unlinked file. Only that worker ever waits for the disk.
+ */
+final class TrialWrites implements AutoCloseable {
+  static final Duration STALLED_AFTER = Duration.ofSeconds(5);
+
+  private static final Duration PAUSE = Duration.ofSeconds(5);
+  private static final Duration STOP_MAX = Duration.ofMillis(500);
+  private static final int BLOCK_BYTES = 4096;
+
+  private final Path folder;
+  private final LongSupplier appliedEntries;
+  private final LongSupplier nanoTime;
+  private volatile Optional<Worker> worker = Optional.empty();
+
+  /** Used only by the worker. */
+  private @Nullable FileChannel file;
+
+  // Guarded by this.
+  private boolean writing;
+  private long lastApplied;
+  private long progressNanos;
+
+  /**
+   * @param appliedEntries grows while the logs are flushed, which tells a busy disk from a stalled
+   *     one; must not block
+   */
+  TrialWrites(Path folder, LongSupplier appliedEntries, LongSupplier nanoTime) {
+    this.folder = folder;
+    this.appliedEntries = appliedEntries;
+    this.nanoTime = nanoTime;
+  }
+
+  void start(Workers workers) {
+    // A full or failing disk answers, and has conditions of its own.
+    worker =
+        Optional.of(
+            workers
+                .every(PAUSE, "trial write to the data folder", () -> time(this::write))
+                .quietly()
+                .atStop(this::closeFile));
+  }
+
+  void time(Workers.Task write) throws Exception {
+    setWriting(true);
+    try {
+      write.run();
+    } finally {
+      setWriting(false);
+    }
+  }
+
+  private synchronized void setWriting(boolean begun) {
+    writing = begun;
+    lastApplied = appliedEntries.getAsLong();
+    progressNanos = nanoTime.getAsLong();
+  }
+
+  synchronized boolean isStalled() {
+    if (appliedEntries.getAsLong() != lastApplied) {
+      setWriting(writing);
+    }
+    return writing && nanoTime.getAsLong() - progressNanos >= STALLED_AFTER.toNanos();
+  }
+
+  private void write() throws IOException {
+    if (file == null) {
+      // Java unlinks such a file as soon as it is open.
+      file =
+          FileChannel.open(
+              folder.resolve("probe"),
+              StandardOpenOption.CREATE,
+              StandardOpenOption.WRITE,
+              StandardOpenOption.DELETE_ON_CLOSE);
+    }
+    file.write(ByteBuffer.allocate(BLOCK_BYTES), 0);
+    file.force(false);
+  }
+
+  private void closeFile() {
+    try {
+      if (file != null) {
+        file.close();
+      }
+    } catch (IOException failed) {
+      // The file has no content that could be lost.
+    }
+  }
+
+  /** Does not interrupt the worker, since that would wait for a write that hangs. */
+  @Override
+  public void close() {
+    worker.ifPresent(
+        running -> {
+          running.stop();
+          running.awaitEnd(STOP_MAX);
+        });
+  }
+}

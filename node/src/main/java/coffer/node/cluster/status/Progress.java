@@ -1,0 +1,44 @@
+package coffer.node.cluster.status;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Whether a node's writes and replicas make progress; part of its {@link Findings}.
+ *
+ * @param diskStalled whether a write to its data folder hangs
+ * @param cutOff whether it has been {@linkplain Readiness#isCutOff cut off} for seconds
+ * @param groupsBehind the groups whose leader it has not kept up with for seconds
+ * @param unlinked ids of the nodes that have not both called it and answered it for seconds; absent
+ *     if unknown
+ * @param keyChange absent while it knows of no leader of the region
+ */
+public record Progress(
+    boolean diskStalled,
+    boolean cutOff,
+    List<String> groupsBehind,
+    @Nullable List<String> unlinked,
+    @Nullable KeyChange keyChange) {
+
+  /** Stands in for the report of an earlier release. */
+  public static final Progress UNREPORTED = ofDisk(false);
+
+  public Progress {
+    groupsBehind = List.copyOf(groupsBehind);
+  }
+
+  /** The progress of a node that has no peers to compare itself with. */
+  public static Progress ofDisk(boolean stalled) {
+    return new Progress(stalled, false, List.of(), null, null);
+  }
+
+  public static Progress of(NodeStatus report) {
+    var findings = report.findings();
+    return findings == null ? UNREPORTED : findings.progress();
+  }
+
+  /** Whether the node's replica of the group can help to commit an entry. */
+  public boolean keepsUpWith(String group) {
+    return !diskStalled && !groupsBehind.contains(group);
+  }
+}
