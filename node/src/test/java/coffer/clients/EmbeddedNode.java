@@ -22,7 +22,7 @@ final class EmbeddedNode implements StartedServer.Run {
   EmbeddedNode(List<String> options, Map<String, String> environment, Clock clock) {
     var configuration =
         NodeConfiguration.of(NodeOptions.parse(options.toArray(String[]::new)), environment);
-    supervisor = new NodeSupervisor(configuration, clock);
+    supervisor = new NodeSupervisor(configuration, clock, System.err::println);
     supervisor.start();
   }
 

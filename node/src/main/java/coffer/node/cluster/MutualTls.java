@@ -1,8 +1,9 @@
 package coffer.node.cluster;
 
+import coffer.node.peer.PeerGate;
+import coffer.node.peer.RevocableTls;
 import coffer.node.peer.tls.NodeTls;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
@@ -18,12 +19,12 @@ import scala.Option;
 final class MutualTls implements SSLEngineProvider {
   private static final String[] PROTOCOLS = {"TLSv1.3"};
 
-  private final Supplier<SSLContext> context;
+  private final SSLContext context;
   private final Predicate<SSLSession> ofZone;
 
-  /** Accepts the nodes of this node's zone. */
-  MutualTls(NodeTls tls) {
-    this.context = tls::context;
+  /** Accepts the nodes of this node's zone, for as long as the gate admits them. */
+  MutualTls(NodeTls tls, PeerGate gate) {
+    this.context = RevocableTls.ofMembers(tls, gate);
     var zone = tls.name().zone();
     this.ofZone =
         session -> NodeTls.peer(session).filter(name -> name.zone().equals(zone)).isPresent();
@@ -31,7 +32,7 @@ final class MutualTls implements SSLEngineProvider {
 
   @Override
   public SSLEngine createServerSSLEngine(String hostname, int port) {
-    var engine = context.get().createSSLEngine(hostname, port);
+    var engine = context.createSSLEngine(hostname, port);
     engine.setUseClientMode(false);
     engine.setEnabledProtocols(PROTOCOLS);
     engine.setNeedClientAuth(true);
@@ -40,7 +41,7 @@ final class MutualTls implements SSLEngineProvider {
 
   @Override
   public SSLEngine createClientSSLEngine(String hostname, int port) {
-    var engine = context.get().createSSLEngine(hostname, port);
+    var engine = context.createSSLEngine(hostname, port);
     engine.setUseClientMode(true);
     engine.setSSLParameters(NodeTls.clientParameters());
     return engine;

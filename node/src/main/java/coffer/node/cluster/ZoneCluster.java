@@ -10,6 +10,7 @@ import coffer.node.bucket.ShardedBuckets.BucketActors;
 import coffer.node.index.ObjectIndex;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
+import coffer.node.peer.PeerGate;
 import coffer.node.peer.PeerHandler.Answer;
 import coffer.node.peer.PeerServer;
 import coffer.node.peer.tls.NodeTls;
@@ -80,9 +81,9 @@ public final class ZoneCluster implements BucketActors, AutoCloseable {
    * @param requests runs what follows the answers of the buckets' actors
    */
   public static ZoneCluster start(
-      String zone, String host, int port, NodeTls tls, Executor requests) {
+      String zone, String host, int port, NodeTls tls, PeerGate gate, Executor requests) {
     return new ZoneCluster(
-        tls.name().node(), () -> ZoneSystem.start(zone, host, port, tls), requests);
+        tls.name().node(), () -> ZoneSystem.start(zone, host, port, tls, gate), requests);
   }
 
   /** Empty between two actor systems. */
@@ -130,6 +131,7 @@ public final class ZoneCluster implements BucketActors, AutoCloseable {
         bootstrap =
             startSystem().map(system -> new ZoneBootstrap(others, system.view(), System::nanoTime));
       }
+      current.ifPresent(system -> system.view().downRemoved(others::others));
       var reason = bootstrap.flatMap(ZoneBootstrap::round);
       if (closed) {
         return Worker.DONE;

@@ -5,6 +5,7 @@ import coffer.node.bucket.BucketActor;
 import coffer.node.bucket.BucketActor.Command;
 import coffer.node.bucket.SessionHost;
 import coffer.node.index.ObjectIndex;
+import coffer.node.peer.PeerGate;
 import coffer.node.peer.tls.NodeTls;
 import com.typesafe.config.ConfigFactory;
 import java.time.Clock;
@@ -62,7 +63,7 @@ final class ZoneSystem implements AutoCloseable {
   }
 
   /** Starts the actor system and binds its port, not yet as a member of a cluster. Blocks. */
-  static ZoneSystem start(String zone, String host, int port, NodeTls tls) {
+  static ZoneSystem start(String zone, String host, int port, NodeTls tls, PeerGate gate) {
     var address =
         ConfigFactory.parseMap(
             Map.of(
@@ -72,7 +73,7 @@ final class ZoneSystem implements AutoCloseable {
         address.withFallback(PekkoClassLoader.settings().getConfig("coffer.zone-system"));
     var setup =
         ActorSystemSetup.create(PekkoClassLoader.setup(settings))
-            .and(SSLEngineProviderSetup.create(_ -> new MutualTls(tls)));
+            .and(SSLEngineProviderSetup.create(_ -> new MutualTls(tls, gate)));
     return new ZoneSystem(
         ActorSystem.create(Behaviors.empty(), "coffer-" + zone, setup), tls.name().node());
   }

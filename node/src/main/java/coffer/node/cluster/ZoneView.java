@@ -2,11 +2,14 @@ package coffer.node.cluster;
 
 import coffer.node.peer.Member;
 import java.util.Comparator;
+import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.typed.Cluster;
+import org.apache.pekko.cluster.typed.Down;
 import org.apache.pekko.cluster.typed.Join;
 
 /** The Pekko cluster as seen by this node. */
@@ -76,10 +79,25 @@ final class ZoneView implements ZoneBootstrap.Cluster {
   @Override
   public void join(Member node) {
     var self = nodeId.equals(node.nodeId());
-    var address =
-        self
-            ? cluster.selfMember().address()
-            : new Address(PROTOCOL, system.name(), node.host(), node.arteryPort());
-    cluster.manager().tell(Join.create(address));
+    cluster.manager().tell(Join.create(self ? cluster.selfMember().address() : addressOf(node)));
+  }
+
+  /**
+   * Downs the unreachable actor systems of nodes that have been removed. They are cut off before
+   * they can leave, and would otherwise count against this node in the decision on a split.
+   */
+  void downRemoved(Supplier<List<Member>> others) {
+    if (!isMember()) {
+      return;
+    }
+    for (var unreachable : cluster.state().getUnreachable()) {
+      if (others.get().stream().map(this::addressOf).noneMatch(unreachable.address()::equals)) {
+        cluster.manager().tell(new Down(unreachable.address()));
+      }
+    }
+  }
+
+  private Address addressOf(Member node) {
+    return new Address(PROTOCOL, system.name(), node.host(), node.arteryPort());
   }
 }

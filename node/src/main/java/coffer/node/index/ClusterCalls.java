@@ -4,7 +4,9 @@ import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexCalls;
 import coffer.node.index.call.IndexClient;
 import coffer.node.index.call.IndexHandler;
+import coffer.node.index.call.MemberCallers;
 import coffer.node.index.call.OutdatedCallers;
+import coffer.node.index.call.UncommittedBlobs;
 import coffer.node.index.checkpoint.Installation;
 import coffer.node.index.checkpoint.Transfers;
 import coffer.node.index.database.IndexRows;
@@ -21,8 +23,10 @@ import coffer.node.peer.DispatchedPeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerHandler;
+import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.level.LevelKeeper;
 import coffer.node.peer.level.Sighting;
+import coffer.node.peer.placement.PlacedBlob;
 import coffer.worker.Workers;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,6 +55,7 @@ final class ClusterCalls {
   private final ReplicatedMembers members;
   private final ReplicatedView view;
   private final PeerCalls calls;
+  private final UncommittedBlobs uncommitted = new UncommittedBlobs();
   private final Transfers transfers;
   private final GroupHistories histories;
   private final List<RowScrubber> scrubbers = new CopyOnWriteArrayList<>();
@@ -130,14 +135,25 @@ final class ClusterCalls {
                 IndexClient.Pauses.REAL,
                 System::nanoTime));
     client = made;
-    return made;
+    return uncommitted.attachedTo(made, () -> members.level().reached(FeatureLevel.REVOCATION));
+  }
+
+  void placed(PlacedBlob blob) {
+    uncommitted.add(blob);
+  }
+
+  /** Asks the rosters, since the leader of a zone may be behind with the region's rows. */
+  private boolean isRedundant(PlacedBlob blob) {
+    return blob.isRedundant(view.map().members(), settings.addresses().rosters()::excludes);
   }
 
   /** The handlers of other nodes' calls, by path prefix. */
   Map<String, PeerHandler> handlers(Map<String, IndexGroup> own, Map<String, ReplicatedLog> logs) {
     return Map.of(
         IndexClient.PATH,
-            new OutdatedCallers(members.level(), new IndexHandler(own, this::byRaftPeer)),
+            new MemberCallers(
+                members::lists,
+                new OutdatedCallers(members.level(), new IndexHandler(own, this::byRaftPeer))),
         FeatureCheck.PATH, new FeatureCheck(),
         TermHandler.PATH, new TermHandler(logs),
         SnapshotHandler.PATH, transfers);
@@ -190,6 +206,7 @@ final class ClusterCalls {
     own.forEach(
         (group, of) ->
             scrubbers.add(care(group, Objects.requireNonNull(ownRows.get(group)), of.log())));
+    own.values().forEach(group -> group.requireOfNewBlobs(this::isRedundant));
     histories.onOutvoted(restart);
     scrubbers.forEach(RowScrubber::start);
     keepLevel(Objects.requireNonNull(own.get(BucketGroups.REGION)), restart);

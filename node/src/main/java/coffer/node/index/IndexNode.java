@@ -22,12 +22,14 @@ import coffer.node.index.log.LogApplier;
 import coffer.node.index.log.PeerTransport;
 import coffer.node.index.log.ReplicatedLog;
 import coffer.node.index.log.ReplicatedLogs;
+import coffer.node.index.row.RowKeys;
 import coffer.node.peer.AddressBook;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerHandler;
 import coffer.node.peer.level.ClusterLevel;
+import coffer.node.peer.placement.PlacedBlob;
 import coffer.node.runtime.rocksdb.BlobCollector;
 import coffer.node.runtime.rocksdb.DatabaseState;
 import coffer.store.bucket.BucketUsages;
@@ -366,6 +368,18 @@ public final class IndexNode implements AutoCloseable {
     return RowCatchUp.of(Map.of(REGION, Objects.requireNonNull(rows.get(REGION))), calls);
   }
 
+  /**
+   * Whether the node has no member row, by a linearizable read. Fails unless a quorum of the region
+   * confirms that the rows here are current.
+   */
+  public CompletionStage<Boolean> lacksMember(String nodeId) {
+    var region = Objects.requireNonNull(rows.get(REGION));
+    return regionCaughtUp()
+        .thenApplyAsync(
+            _ -> region.read(view -> view.get(RowKeys.member(nodeId)).isEmpty()),
+            Thread::startVirtualThread);
+  }
+
   /** This node's replicas: the region's, then its zone's. */
   public List<Replica> replicas() {
     return rows.entrySet().stream()
@@ -414,6 +428,11 @@ public final class IndexNode implements AutoCloseable {
     return calls
         .call(REGION, Announcement.of(self), IndexReply.Announced.class)
         .thenApply(IndexReply.Announced::founder);
+  }
+
+  /** Notes where a new blob was flushed, for the leader to check at its commit. Never blocks. */
+  public void placed(PlacedBlob blob) {
+    cluster.ifPresent(others -> others.placed(blob));
   }
 
   /** Marks a node as leaving; false when there is no such node. */

@@ -10,12 +10,15 @@ import coffer.node.index.row.RowKeys;
 import coffer.node.peer.AddressBook;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
+import coffer.node.peer.Roster;
 import coffer.node.peer.level.ClusterLevel;
+import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.level.Levels;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -57,6 +60,7 @@ final class ReplicatedMembers implements Members {
     var loaded = new TreeMap<String, Member>();
     stored.read(MemberDecisions::all).forEach(member -> loaded.put(member.nodeId(), member));
     levels = stored.read(LevelDecisions::stored);
+    publishRoster(loaded.keySet());
     become(loaded);
   }
 
@@ -69,6 +73,7 @@ final class ReplicatedMembers implements Members {
     }
     if (ours.isEmpty()) {
       if (ofLevels != null) {
+        publishRoster(rows.keySet());
         level.become(levels.among(rows.keySet()));
       }
       return;
@@ -82,7 +87,21 @@ final class ReplicatedMembers implements Members {
                   next.put(member.nodeId(), member);
                 },
                 () -> next.remove(RowKeys.nameIn(key))));
+    publishRoster(next.keySet());
     become(next);
+  }
+
+  private void publishRoster(Set<String> nodeIds) {
+    if (nodeIds.contains(configured.nodeId())) {
+      var position = stored.applied();
+      boolean enforced = levels.cluster() >= FeatureLevel.REVOCATION.number();
+      addresses.rosters().applied(new Roster(position.term(), position.index(), nodeIds, enforced));
+    }
+  }
+
+  /** Whether the node has a row here. */
+  boolean lists(String nodeId) {
+    return rows.containsKey(nodeId);
   }
 
   private synchronized void moved() {

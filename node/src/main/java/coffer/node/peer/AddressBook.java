@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 public final class AddressBook {
   private final Map<String, Member> found = new ConcurrentHashMap<>();
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+  private final Rosters rosters = new Rosters(System::nanoTime);
   private volatile List<Member> listed;
 
   /**
@@ -25,6 +26,11 @@ public final class AddressBook {
   public AddressBook(List<Member> known) {
     listed = List.copyOf(known);
     known.forEach(member -> found.put(member.nodeId(), member));
+  }
+
+  /** Who is a member, which peers may know better than this node's rows. */
+  public Rosters rosters() {
+    return rosters;
   }
 
   /** Replaces the members by those of the rows. */

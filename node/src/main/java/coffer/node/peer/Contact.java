@@ -6,6 +6,6 @@ public enum Contact {
   ANSWERING,
   /** It has answered nothing for seconds, not even probes: it is frozen or cut off. */
   SILENT,
-  /** Nothing accepts connections at its address, or another node does. */
+  /** Nothing accepts connections at its address, another node does, or it has been removed. */
   REFUSING
 }

@@ -50,6 +50,7 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
   private final ConcurrentHashMap<Address, PeerLink> links = new ConcurrentHashMap<>();
   private final AwakeTime awake = new AwakeTime(System::nanoTime, TICK);
   private final Worker ticks;
+  private volatile PeerGate gate = PeerGate.OPEN;
 
   /**
    * Virtual threads would queue behind those that encrypt chunks. The pools limit their number, and
@@ -74,6 +75,11 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
     ticks = workers.every(TICK, "watching the connections to other nodes", this::tick);
   }
 
+  /** Sends only the calls that the gate admits from now on. */
+  public void guard(PeerGate gate) {
+    this.gate = gate;
+  }
+
   @Override
   public CompletionStage<byte[]> call(Member to, String path, byte[] body, Duration timeout) {
     return call(to, path, body, timeout, byte[]::new);
@@ -92,6 +98,9 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
       requirePath(path);
       if (body.length > BODY_BYTES_MAX) {
         throw new IllegalArgumentException("body too long: " + body.length + " bytes");
+      }
+      if (!gate.admitsCallTo(to.nodeId(), path)) {
+        return CompletableFuture.failedFuture(notAMember(to));
       }
       if (Timeline.current() == null) {
         return start(link(to), latest, path, body, timeout, array);
@@ -155,6 +164,9 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
   @Override
   public InputStream open(Member to, String path, byte[] body, Duration timeout) {
     requirePath(path);
+    if (!gate.admitsCallTo(to.nodeId(), path)) {
+      throw notAMember(to);
+    }
     var exchange = exchange(link(to), Traffic.STREAMS, timeout);
     var begun = new CompletableFuture<Void>();
     Timeouts.SHARED.unless(begun, timeout.toNanos(), exchange::expire);
@@ -163,6 +175,11 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
     } finally {
       begun.complete(null);
     }
+  }
+
+  private static PeerException notAMember(Member to) {
+    return new PeerException(
+        PeerException.Kind.UNREACHED, 0, "node " + to.nodeId() + " is not a member of the cluster");
   }
 
   private PeerLink link(Member to) {
@@ -196,6 +213,9 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
 
   @Override
   public Contact contact(Member member) {
+    if (!gate.admits(member.nodeId())) {
+      return Contact.REFUSING;
+    }
     var link = links.get(address(member));
     return link == null ? Contact.ANSWERING : link.wanted().liveness().contact();
   }

@@ -57,6 +57,9 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
      */
     Admission admit(HttpRequest head, Optional<NodeName> caller, InetAddress from);
 
+    /** Whether the node would still be admitted to this path. */
+    boolean mayCall(NodeName caller, String path);
+
     /** Reserves memory for a body, to be returned by {@link #release}; false when there is none. */
     boolean reserve(Traffic traffic, long bytes);
 
@@ -101,6 +104,7 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
   private boolean lasting = true;
   private boolean draining;
   private boolean moved;
+  private int checksSinceRemoval;
   private @Nullable IncomingStream stream;
 
   // State of the current call.
@@ -412,6 +416,21 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
       if (state == State.HANDLING) {
         LOG.warn("the handler of {} did not answer in time", called());
       }
+      close(context);
+    } else {
+      closeIfCallerWasRemoved(context);
+    }
+  }
+
+  /**
+   * Ends a long answer, such as a trace, whose receiver has been removed. It waits for the second
+   * check, because the call may be the very one that has removed its caller.
+   */
+  private void closeIfCallerWasRemoved(ChannelHandlerContext context) {
+    var known = caller;
+    boolean removed = known != null && known.isPresent() && !calls.mayCall(known.get(), path);
+    checksSinceRemoval = removed ? checksSinceRemoval + 1 : 0;
+    if (checksSinceRemoval > 1) {
       close(context);
     }
   }

@@ -26,12 +26,12 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Predicate;
 
 /**
  * The server for calls of other nodes, over HTTPS with mutual authentication. Clients without a
@@ -48,11 +48,16 @@ public final class PeerServer implements AutoCloseable {
   /** Several TLS records at once, which is cheaper for long bodies. Each call may hold as much. */
   private static final int READ_BYTES_MAX = Math.clamp(BODIES_BYTES_MAX / 256, 32 << 10, 256 << 10);
 
-  private static final String FENCED = "fenced";
+  private static final int REFUSED_NODES_MAX = 1_000;
+
+  /** The text of the refusal, with status 403, that makes its receiver stop for good. */
+  public static final String FENCED = "fenced";
+
   private static final String NO_HANDLER = "no handler for this path";
 
   private final NodeTls tls;
-  private volatile Predicate<String> fenced = nodeId -> false;
+  private volatile PeerGate gate = PeerGate.OPEN;
+  private final Set<String> refusedNodes = ConcurrentHashMap.newKeySet();
   private final ConcurrentSkipListMap<String, PeerHandler> handlers =
       new ConcurrentSkipListMap<>(
           Comparator.comparingInt(String::length).reversed().thenComparing(path -> path));
@@ -119,9 +124,14 @@ public final class PeerServer implements AutoCloseable {
     forStrangers.put(path, handler);
   }
 
-  /** Refuses all calls of the nodes with these ids from now on; see {@link #saysFenced}. */
-  public void shutOut(Predicate<String> nodeIds) {
-    fenced = nodeIds;
+  /** Answers only the calls that the gate admits from now on; see {@link #saysFenced}. */
+  public void guard(PeerGate gate) {
+    this.gate = gate;
+  }
+
+  /** Whether the node has been refused a call that only members make. */
+  public boolean hasRefused(String nodeId) {
+    return refusedNodes.contains(nodeId);
   }
 
   /** Number of calls that have arrived from a node; while it grows, the node runs. */
@@ -135,6 +145,11 @@ public final class PeerServer implements AutoCloseable {
     return failure instanceof PeerException refused
         && refused.status() == HttpResponseStatus.FORBIDDEN.code()
         && FENCED.equals(refused.getMessage());
+  }
+
+  /** Whether a call failed because the called node does not know this one as a member. */
+  public static boolean saysNotAMember(Throwable failure) {
+    return failure instanceof PeerException && PeerGate.NOT_A_MEMBER.equals(failure.getMessage());
   }
 
   /** Whether a call failed because the node is of a release without it, or is still starting. */
@@ -162,8 +177,14 @@ public final class PeerServer implements AutoCloseable {
       if (known.isEmpty()) {
         return new Turned(HttpResponseStatus.FORBIDDEN, "", false);
       }
-      if (fenced.test(known.get().node())) {
+      if (gate.fenced().test(known.get().node())) {
         return new Turned(HttpResponseStatus.FORBIDDEN, FENCED, true);
+      }
+      if (!mayCall(known.get(), path)) {
+        if (refusedNodes.size() < REFUSED_NODES_MAX) {
+          refusedNodes.add(known.get().node());
+        }
+        return new Turned(HttpResponseStatus.SERVICE_UNAVAILABLE, PeerGate.NOT_A_MEMBER, true);
       }
       callsByNode.computeIfAbsent(known.get().node(), _ -> new AtomicLong()).incrementAndGet();
       for (Map.Entry<String, PeerHandler> entry : handlers.entrySet()) {
@@ -179,6 +200,11 @@ public final class PeerServer implements AutoCloseable {
         }
       }
       return new Turned(HttpResponseStatus.SERVICE_UNAVAILABLE, NO_HANDLER, true);
+    }
+
+    @Override
+    public boolean mayCall(NodeName caller, String path) {
+      return gate.admitsCallFrom(caller.node(), path);
     }
 
     private boolean isKept(String path) {

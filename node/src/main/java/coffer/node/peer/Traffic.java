@@ -2,6 +2,7 @@ package coffer.node.peer;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /**
  * The kinds of calls between nodes. Each has its own connections to each node, so that no kind
@@ -14,7 +15,7 @@ public enum Traffic {
   CONTROL(
       8,
       512,
-      "/greet",
+      Traffic.GREET,
       "/zone",
       "/features/",
       "/term/",
@@ -40,6 +41,15 @@ public enum Traffic {
 
   /** The path of a probe. Earlier releases refuse it, which is an answer too. */
   static final String PING = "/ping";
+
+  static final String GREET = "/greet";
+
+  /**
+   * The exact paths that a node may call without being a member. On the path of the region's index,
+   * the handler accepts nothing from such a node but its announcement as joining.
+   */
+  static final Set<String> BEFORE_JOINING =
+      Set.of(PING, GREET, "/fenced", "/root-key", "/settings", "/index/region");
 
   private static final List<Traffic> ALL = List.of(values());
 

@@ -27,10 +27,10 @@ record ClusterBlobs(LayoutBlobStore store, ChunkHandler handler, FileSupport fil
             node -> FeatureCheck.ask(node, peers, FeatureCheck.BLOB_FILES),
             index.view(),
             index.level());
-    return new ClusterBlobs(
+    var store =
         new LayoutBlobStore(
-            disk, calls, index.view(), files, repair, new MinRedundancy(upkeep.minRedundancy())),
-        ChunkHandler.over(disk, repair),
-        files);
+            disk, calls, index.view(), files, repair, new MinRedundancy(upkeep.minRedundancy()));
+    store.onPlaced(index::placed);
+    return new ClusterBlobs(store, ChunkHandler.over(disk, repair), files);
   }
 }

@@ -8,6 +8,7 @@ import coffer.node.cluster.join.RootKeyShare;
 import coffer.node.cluster.recover.Fence;
 import coffer.node.cluster.recover.FenceWatch;
 import coffer.node.cluster.recover.RecoveryHandler;
+import coffer.node.cluster.recover.RemovalNotices;
 import coffer.node.cluster.rotation.RotationWatch;
 import coffer.node.config.ClusterSettings;
 import coffer.node.folder.part.Part;
@@ -87,6 +88,13 @@ final class MemberStart {
     stopWith.accept("rotation of the root key", rotation);
     rotation.start(index, restart);
     var server = peering.server();
+    server.register(
+        Fence.PATH,
+        new RemovalNotices(
+            fence,
+            id -> others.members().byId(id).isPresent(),
+            index::lacksMember,
+            server::hasRefused));
     server.register(
         RecoveryHandler.PATH,
         new RecoveryHandler(index, Part.LOG.in(folder.path()), fence, restart));

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +25,7 @@ public final class NodeSupervisor implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofSeconds(3);
 
   private final Clock clock;
+  private final Consumer<String> onFenced;
   private volatile Path data;
   private NodeConfiguration configuration;
   private Optional<Node> node = Optional.empty();
@@ -31,7 +33,17 @@ public final class NodeSupervisor implements AutoCloseable {
   private boolean restarting;
   private volatile boolean standalone;
 
+  /** Supervises a node that has the process to itself, and ends the process if it is fenced. */
   public NodeSupervisor(NodeConfiguration configuration, Clock clock) {
+    this(configuration, clock, NodeSupervisor::exit);
+  }
+
+  /**
+   * @param onFenced gets the reason why the running node must stop for good; if it returns, the
+   *     node is closed
+   */
+  public NodeSupervisor(NodeConfiguration configuration, Clock clock, Consumer<String> onFenced) {
+    this.onFenced = onFenced;
     this.configuration = configuration;
     this.clock = clock;
     data = configuration.settings().data();
@@ -53,7 +65,7 @@ public final class NodeSupervisor implements AutoCloseable {
   }
 
   private void restart() {
-    exitIfFenced();
+    fencing().ifPresent(onFenced);
     restartOnce();
   }
 
@@ -96,7 +108,12 @@ public final class NodeSupervisor implements AutoCloseable {
       supervise(node.orElseThrow().startAgain(configuration.settings()));
       return true;
     } catch (RuntimeException failed) {
-      exitIfFenced();
+      var fencing = fencing();
+      if (fencing.isPresent()) {
+        onFenced.accept(fencing.get());
+        closed = true;
+        return false;
+      }
       LOG.error("cannot restart the node, attempt {}", attempt, failed);
       if (attempt == ATTEMPTS) {
         Runtime.getRuntime().halt(1);
@@ -106,21 +123,22 @@ public final class NodeSupervisor implements AutoCloseable {
   }
 
   /** At once: each request that a fenced node still acknowledges is lost. */
-  private void exitIfFenced() {
+  private static void exit(String reason) {
+    System.err.println("coffer: " + reason);
+    Runtime.getRuntime().halt(1);
+  }
+
+  /** Why the node must not run, if it is fenced. */
+  private Optional<String> fencing() {
     if (standalone) {
       // Nobody fences it, and its data folder may hang.
-      return;
+      return Optional.empty();
     }
-    Optional<String> refusal;
     try {
-      refusal = new Fence(DataFolder.openUnlocked(data)).refusal();
+      return new Fence(DataFolder.openUnlocked(data)).refusal();
     } catch (StartException unreadable) {
       // The next start reports it.
-      return;
-    }
-    if (refusal.isPresent()) {
-      System.err.println("coffer: " + refusal.get());
-      Runtime.getRuntime().halt(1);
+      return Optional.empty();
     }
   }
 

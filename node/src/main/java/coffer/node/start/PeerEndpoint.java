@@ -21,7 +21,9 @@ import coffer.node.index.log.raft.RatisServer;
 import coffer.node.peer.AddressBook;
 import coffer.node.peer.HttpPeerCalls;
 import coffer.node.peer.Member;
+import coffer.node.peer.PeerGate;
 import coffer.node.peer.PeerServer;
+import coffer.node.peer.RevocableTls;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.peer.tls.NodeName;
 import coffer.node.peer.tls.NodeTls;
@@ -126,7 +128,8 @@ final class PeerEndpoint implements AutoCloseable {
             .orElseGet(() -> kept.orElseThrow().port());
     var name = new NodeName(folder.clusterId(), settings.zone(), folder.nodeId());
     var tls = new NodeTls(authority, name, List.of(host));
-    var cluster = ZoneCluster.start(settings.zone(), host, port + 2, tls, requests);
+    var gate = gate(fence, book);
+    var cluster = ZoneCluster.start(settings.zone(), host, port + 2, tls, gate, requests);
     PeerServer server;
     try {
       server = PeerServer.bind(tls, host, port);
@@ -134,7 +137,7 @@ final class PeerEndpoint implements AutoCloseable {
       cluster.close();
       throw ListenFailure.of(host, port, failed);
     }
-    server.shutOut(fence::shutsOut);
+    server.guard(gate);
     server.register(Fence.PATH, fence);
     // Before the index runs: a member that was refused for its release must be seen upgraded.
     server.register(FeatureCheck.PATH, new FeatureCheck());
@@ -169,7 +172,12 @@ final class PeerEndpoint implements AutoCloseable {
             settings.cluster().flatMap(ClusterSettings::join).filter(_ -> taken.isEmpty()),
             settings.upkeep().keptLogBytes());
     server.register(Greetings.PATH, peering.greetings);
+    peering.calls.guard(gate);
     return peering;
+  }
+
+  private static PeerGate gate(Fence fence, AddressBook book) {
+    return new PeerGate(fence::shutsOut, book.rosters()::excludes);
   }
 
   /**
@@ -243,10 +251,10 @@ final class PeerEndpoint implements AutoCloseable {
   /**
    * Learns who is fenced, before this node's logs run. Blocks.
    *
-   * @throws StartException if it is fenced itself
+   * @throws StartException if it is fenced itself, or has been removed
    */
   void requireAdmitted() {
-    fence.learnFrom(others(), calls, self);
+    fence.learnFrom(others(), calls, self, /* joined= */ folder.place().isPresent());
     fence.requireAdmitted();
   }
 
@@ -338,8 +346,7 @@ final class PeerEndpoint implements AutoCloseable {
     var transport =
         new PeerTransport(
             new InetSocketAddress(self.host(), self.raftPort()),
-            tls.keyManager(),
-            tls.trustManagerWithout(fence::shutsOut),
+            RevocableTls.ofMembers(tls, gate(fence, book)),
             peer -> book.byRaftPeer(peer).map(at -> new LogPeer(peer, at.host(), at.raftPort())));
     return new IndexNode.Cluster(
         transport, calls, self, book, place.foundsRegion(), place.foundsZone(), keptLogBytes);

@@ -6,6 +6,7 @@ import coffer.node.index.ObjectIndex;
 import coffer.node.peer.HttpPeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
+import coffer.node.peer.PeerGate;
 import coffer.node.peer.PeerNode;
 import coffer.node.peer.PeerServer;
 import coffer.node.peer.tls.ClusterAuthority;
@@ -26,7 +27,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Join;
@@ -37,6 +40,7 @@ final class ZoneNode implements AutoCloseable {
       new ZoneCluster.Pace(Duration.ofMillis(100), Duration.ofMillis(20));
   static final Instant CREATED = Instant.parse("2026-11-21T10:11:12.123456789Z");
 
+  final Set<String> removed = ConcurrentHashMap.newKeySet();
   final Member member;
   final NodeTls tls;
   final ZoneCluster cluster;
@@ -60,7 +64,13 @@ final class ZoneNode implements AutoCloseable {
             List.of(member.host()));
     // All zones have the same name here, so that they differ only in their certificates.
     cluster =
-        ZoneCluster.start(PeerNode.ZONE, member.host(), member.arteryPort(), tls, Runnable::run);
+        ZoneCluster.start(
+            PeerNode.ZONE,
+            member.host(),
+            member.arteryPort(),
+            tls,
+            new PeerGate(_ -> false, removed::contains),
+            Runnable::run);
     server = PeerServer.bind(tls, member.host(), member.port());
     calls = new HttpPeerCalls(tls);
     cluster.startBuckets(new ZoneSystem.Buckets(index(), Clock.systemUTC(), bucketIdle));

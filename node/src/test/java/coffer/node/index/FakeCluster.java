@@ -105,7 +105,7 @@ public final class FakeCluster implements AutoCloseable {
   /** A node. */
   public final class Replica implements ReplicatedLog, FakePeerCalls {
     public final IndexRows rows;
-    final IndexGroup group;
+    public final IndexGroup group;
     public final IndexHandler handler;
     public final IndexClient client;
     private final int number;

@@ -28,6 +28,11 @@ class PeerChannelTest {
     }
 
     @Override
+    public boolean mayCall(NodeName caller, String path) {
+      return true;
+    }
+
+    @Override
     public boolean reserve(Traffic traffic, long bytes) {
       return false;
     }

@@ -2,6 +2,7 @@ package coffer.node.cluster.discovery;
 
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.peer.Member;
+import coffer.node.peer.Roster;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -12,8 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param run random for each start, since two addresses may lead to one process
  * @param members in an answer: all nodes, where the answering one dials them
  * @param twin in an answer: where another process runs as the caller
+ * @param roster the members in the sender's rows; absent while it starts, and up to release 0.4.0
  */
-record Greeting(Member self, String run, List<Member> members, @Nullable Member twin) {
+record Greeting(
+    Member self, String run, List<Member> members, @Nullable Member twin, @Nullable Roster roster) {
   Greeting {
     members = List.copyOf(members);
   }

@@ -7,6 +7,7 @@ import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler;
+import coffer.node.peer.Roster;
 import coffer.node.peer.UnauthenticatedCall;
 import coffer.node.peer.tls.NodeTls;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,7 +63,7 @@ public final class Greetings implements PeerHandler {
     if (call.body().length == 0) {
       return new Answer.Whole(own());
     }
-    var caller = Greeting.decode(call.body());
+    var caller = receive(call.body());
     if (!caller.self().nodeId().equals(call.caller().node())) {
       return new Answer.Refused(400, "a node may only greet in its own name");
     }
@@ -73,11 +75,26 @@ public final class Greetings implements PeerHandler {
     } else if (before.isPresent()) {
       moved(caller.self());
     }
-    return new Answer.Whole(new Greeting(self, run, book.members(), twin.orElse(null)).encode());
+    return new Answer.Whole(
+        new Greeting(self, run, book.members(), twin.orElse(null), roster()).encode());
   }
 
   private byte[] own() {
-    return new Greeting(self, run, List.of(), null).encode();
+    return new Greeting(self, run, List.of(), null, roster()).encode();
+  }
+
+  private @Nullable Roster roster() {
+    return book.rosters().own().orElse(null);
+  }
+
+  /** A roster without this node is ignored: it is older than its join, or the node will be told. */
+  private Greeting receive(byte[] body) {
+    var greeting = Greeting.decode(body);
+    var roster = greeting.roster();
+    if (roster != null && roster.lists(self.nodeId())) {
+      book.rosters().received(roster);
+    }
+    return greeting;
   }
 
   boolean isSelf(Member member) {
@@ -100,7 +117,7 @@ public final class Greetings implements PeerHandler {
    * @throws PeerException if it refuses
    */
   Greeting greet(String host, int port) throws IOException {
-    return Greeting.decode(
+    return receive(
         UnauthenticatedCall.post(tls.context(), host, port, PATH, own(), (int) TIMEOUT.toMillis()));
   }
 
@@ -137,13 +154,12 @@ public final class Greetings implements PeerHandler {
 
   private Optional<Greeting> call(Member to, byte[] body, Duration timeout) {
     try {
-      return Optional.of(
-          Greeting.decode(calls.call(to, PATH, body, timeout).toCompletableFuture().join()));
+      return Optional.of(receive(calls.call(to, PATH, body, timeout).toCompletableFuture().join()));
     } catch (CompletionException failed) {
       // An earlier release refuses the call, but its certificate has shown that it is there.
       return StageFailure.cause(failed) instanceof PeerException why
               && why.kind() == PeerException.Kind.REFUSED
-          ? Optional.of(new Greeting(to, "", List.of(), null))
+          ? Optional.of(new Greeting(to, "", List.of(), null, null))
           : Optional.empty();
     }
   }

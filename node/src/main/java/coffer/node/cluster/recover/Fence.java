@@ -21,7 +21,7 @@ import java.util.concurrent.CompletionStage;
 /**
  * The node ids and Raft peer ids that recoveries and successors have shut out of the cluster for
  * good. Their logs have a history that the cluster has abandoned, and two of them could elect a
- * leader.
+ * leader. A node also enters its own id when it learns of its removal; see {@link RemovalNotices}.
  *
  * <p>The list only grows. It is a file of each data folder and not a row, since it is needed when
  * no group can commit; nodes copy it from each other. Safe for use by several threads.
@@ -29,6 +29,11 @@ import java.util.concurrent.CompletionStage;
 public final class Fence implements PeerHandler {
   /** Answers with the ids, as JSON. */
   public static final String PATH = "/fenced";
+
+  /** The body of the call from a node whose member row has once been committed. */
+  static final String JOINED = "joined";
+
+  static final String JOINING = "joining";
 
   /** Enough for the first handshake of a JVM that starts on a busy machine. */
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -58,9 +63,10 @@ public final class Fence implements PeerHandler {
   public Optional<String> refusal() {
     return shutsOut(folder.nodeId())
         ? Optional.of(
-            ("this node is fenced: coffer recover has formed a new quorum without it, or another"
-                 + " node has adopted its drives, and %s is not served any more. Move that folder"
-                 + " away, and start the node with an empty one and --join")
+            ("this node is fenced: it was removed from its cluster by coffer decommission, by"
+                    + " coffer recover, or by a node that has replaced it, and %s is not served any"
+                    + " more. To use this machine again, move that folder away, and start the node"
+                    + " with an empty one and --join")
                 .formatted(folder.path()))
         : Optional.empty();
   }
@@ -84,12 +90,16 @@ public final class Fence implements PeerHandler {
     folder.saveFenced(ids);
   }
 
-  /** Adds what other nodes know; those that are fenced or do not answer are left out. Blocks. */
-  public void learnFrom(List<Member> others, PeerCalls calls, Member self) {
+  /**
+   * Adds what other nodes know; those that are fenced or do not answer are left out. Blocks.
+   *
+   * @param joined whether this node has finished joining, so that a missing row means its removal
+   */
+  public void learnFrom(List<Member> others, PeerCalls calls, Member self, boolean joined) {
     var answers =
         others.stream()
             .filter(other -> !covers(ids, other))
-            .map(other -> ask(other, calls).toCompletableFuture())
+            .map(other -> ask(other, calls, joined ? JOINED : JOINING).toCompletableFuture())
             .toList();
     var learned = new HashSet<String>();
     answers.forEach(answer -> learned.addAll(answer.join()));
@@ -101,9 +111,9 @@ public final class Fence implements PeerHandler {
     }
   }
 
-  private CompletionStage<List<String>> ask(Member other, PeerCalls calls) {
+  private CompletionStage<List<String>> ask(Member other, PeerCalls calls, String standing) {
     return calls
-        .call(other, PATH, new byte[0], TIMEOUT)
+        .call(other, PATH, standing.getBytes(StandardCharsets.UTF_8), TIMEOUT)
         .thenApply(answer -> List.of(StatusPage.parse(answer, String[].class)))
         .exceptionally(
             failure ->

@@ -9,8 +9,9 @@ import java.util.List;
 
 /**
  * The task that keeps a running node's {@link Fence} current, by asking one other node at a time.
- * It removes fenced nodes from the members, and stops this node if it was only cut off when it was
- * fenced.
+ * It removes fenced nodes from the members, and stops this node once it learns that it was fenced
+ * or removed. That takes one more run, in which the node can still answer the command that has
+ * removed it.
  */
 public final class FenceWatch {
 
@@ -47,7 +48,7 @@ public final class FenceWatch {
       return;
     }
     turn = (turn + 1) % others.size();
-    fence.learnFrom(List.of(others.get(turn)), calls, self);
+    fence.learnFrom(List.of(others.get(turn)), calls, self, /* joined= */ true);
     if (index.replicas().getFirst().log().leadership().leader()) {
       others.stream()
           .filter(member -> Fence.covers(fence.ids(), member))

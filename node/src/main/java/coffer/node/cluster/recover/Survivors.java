@@ -95,6 +95,11 @@ final class Survivors {
       throw new StartException(
           "this folder's node was fenced by an earlier recovery: use the folder of a survivor");
     }
+    if (PeerServer.saysNotAMember(failure)) {
+      throw new StartException(
+          "a running node does not know this folder's node as a member: use the folder of a"
+              + " member");
+    }
     return failure instanceof PeerException peer && peer.kind() == PeerException.Kind.REFUSED;
   }
 }

@@ -11,6 +11,7 @@ import coffer.node.index.record.StreamOwner;
 import coffer.node.index.record.UploadRecord;
 import coffer.node.peer.Member;
 import coffer.node.peer.level.Sighting;
+import coffer.node.peer.placement.PlacedBlob;
 import coffer.store.bucket.Bucket;
 import coffer.store.checksum.Checksum;
 import coffer.store.event.Origin;
@@ -253,6 +254,16 @@ public sealed interface IndexCall {
    * @param rows as {@code RowChanges} encodes them
    */
   record Restore(byte[] rows) implements Write {}
+
+  /**
+   * A write with the places of the new blobs that it commits. The leader refuses it if too many of
+   * them are on removed nodes. Earlier versions refuse it.
+   */
+  record Placed(List<PlacedBlob> blobs, Write write) implements Write {
+    public Placed {
+      blobs = List.copyOf(blobs);
+    }
+  }
 
   /** A write with the request that caused it, for its events. Earlier versions refuse it. */
   record Attributed(Origin origin, Write write) implements Write {

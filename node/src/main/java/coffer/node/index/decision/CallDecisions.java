@@ -112,6 +112,7 @@ public final class CallDecisions {
       case IndexCall.Remove(var nodeId, var ifLeaving) ->
           MemberDecisions.remove(view, nodeId, ifLeaving.orElse(false)).map(IndexReply.Flag::new);
       case IndexCall.Restore(var rows) -> done(RestoreDecision.restore(view, rows));
+      case IndexCall.Placed _ -> throw new IllegalArgumentException("IndexGroup unwraps this");
       case IndexCall.Attributed _,
           IndexCall.AddEvent _,
           IndexCall.RemoveEvents _,

@@ -21,6 +21,7 @@ import coffer.node.index.log.VoterTerm;
 import coffer.node.index.outbox.EventDecisions;
 import coffer.node.index.quota.GroupQuotas;
 import coffer.node.index.row.IndexView;
+import coffer.node.peer.placement.PlacedBlob;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import java.time.Duration;
@@ -36,6 +37,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -70,6 +72,7 @@ public final class IndexGroup implements GroupReplica {
   private final ReadLimiter reads = new ReadLimiter(WAITING_MAX);
   private final CommitKeys keys;
   private volatile Optional<Supplier<CompletionStage<Void>>> keyRefresh = Optional.empty();
+  private volatile Predicate<PlacedBlob> redundant = _ -> true;
   private volatile boolean closed;
 
   /**
@@ -112,6 +115,11 @@ public final class IndexGroup implements GroupReplica {
    */
   public void refreshKeysWith(Supplier<CompletionStage<Void>> refresh) {
     keyRefresh = Optional.of(refresh);
+  }
+
+  /** Sets the check that new blobs must pass when this replica decides on their commit. */
+  public void requireOfNewBlobs(Predicate<PlacedBlob> redundant) {
+    this.redundant = redundant;
   }
 
   /** Whether the log accepts writes; see {@link ReplicatedLog#writable}. */
@@ -217,6 +225,14 @@ public final class IndexGroup implements GroupReplica {
   }
 
   private Decision<IndexReply> decide(IndexView view, IndexCall.Write call) {
+    if (call instanceof IndexCall.Placed(var blobs, var write)) {
+      if (!blobs.stream().allMatch(redundant)) {
+        throw new StoreException(
+            Failure.UNAVAILABLE,
+            "Nodes that took the data have been removed from the cluster. Please try again.");
+      }
+      return decide(view, write);
+    }
     var now = clock.instant();
     return events.decide(
         view,

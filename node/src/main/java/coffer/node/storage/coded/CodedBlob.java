@@ -366,6 +366,11 @@ final class CodedBlob implements QuorumWriter {
   }
 
   @Override
+  public Flushed flushed() {
+    return new Flushed(lanes.holders(), code.data());
+  }
+
+  @Override
   public void abandon() {
     turns.run(() -> fail(new StoreException(Failure.UNAVAILABLE)));
   }

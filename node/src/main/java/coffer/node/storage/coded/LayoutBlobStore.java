@@ -4,6 +4,7 @@ import coffer.kms.stage.Reason;
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.ClusterView;
+import coffer.node.peer.placement.PlacedBlob;
 import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Scope;
 import coffer.node.storage.BlobId;
@@ -27,6 +28,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,6 +49,7 @@ public final class LayoutBlobStore implements BlobStore {
   private final MinRedundancy minimum;
   private final CodedWrites writes;
   private final PieceReader.Parts reads;
+  private volatile Optional<Consumer<PlacedBlob>> placements = Optional.empty();
 
   /**
    * @param files the layouts of blobs that other nodes support
@@ -110,16 +113,37 @@ public final class LayoutBlobStore implements BlobStore {
         writes.begin(writers, map, scope, newId(map, scope, storedBytes, coding), storedBytes);
     // A single chunk is at hand until the end, and spares take it by themselves.
     if (storedBytes.orElse(Long.MAX_VALUE) <= CHUNK_BYTES && !(first instanceof CodedBlob)) {
-      return first;
+      return reporting(scope, first);
     }
     return restarting(
         scope,
-        first,
+        reporting(scope, first),
         () -> {
           var now = view.map();
           minimum.require(local, now);
           var blobId = newId(now, scope, storedBytes, coding);
-          return writes.copies(writers, now, scope, blobId, storedBytes);
+          return reporting(scope, writes.copies(writers, now, scope, blobId, storedBytes));
+        });
+  }
+
+  /** Sets the listener that learns where each new blob was flushed; it must not block. */
+  public void onPlaced(Consumer<PlacedBlob> listener) {
+    placements = Optional.of(listener);
+  }
+
+  private QuorumWriter reporting(Scope scope, QuorumWriter writer) {
+    var listener = placements;
+    if (listener.isEmpty()) {
+      return writer;
+    }
+    return new ReportingWriter(
+        writer,
+        flushed -> {
+          var holders = flushed.holders().stream().map(Member::nodeId).toList();
+          var placed =
+              new PlacedBlob(
+                  scope.id(), writer.blobId(), holders, flushed.needed(), minimum.spare());
+          listener.get().accept(placed);
         });
   }
 

@@ -55,6 +55,7 @@ final class ShardLanes {
   private final Runnable progressed;
   private final Map<Integer, ShardLane> lanes = new HashMap<>();
   private final long begun;
+  private volatile List<Member> holders = List.of();
   private int settled;
   private boolean single;
   private boolean timed;
@@ -82,6 +83,11 @@ final class ShardLanes {
           shard.piece().number(),
           new ShardLane(shard.node(), opener.apply(shard), patience, turns, this::answered));
     }
+  }
+
+  /** The node of each shard that was flushed when the blob became durable; for any thread. */
+  List<Member> holders() {
+    return holders;
   }
 
   /** Number of stripes that are settled. */
@@ -173,6 +179,7 @@ final class ShardLanes {
     }
     if (holds(ShardLane::isFlushed)
         && live(lane -> !lane.isFlushed() && awaits(lane, true)).isEmpty()) {
+      holders = live(ShardLane::isFlushed).stream().map(lane -> lane.node).toList();
       durable.complete(null);
     }
     progressed.run();

@@ -1,5 +1,6 @@
 package coffer.node.storage.replica;
 
+import coffer.node.peer.Member;
 import coffer.node.storage.BlobWriter;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -28,4 +29,15 @@ public interface QuorumWriter extends BlobWriter {
    * Never completes for a blob that becomes durable and is kept.
    */
   CompletionStage<Remains> remains();
+
+  /**
+   * The pieces of a durable blob.
+   *
+   * @param holders the node of each flushed piece
+   * @param needed the number of pieces that a read needs
+   */
+  record Flushed(List<Member> holders, int needed) {}
+
+  /** Call only once {@link #finish} has succeeded. */
+  Flushed flushed();
 }

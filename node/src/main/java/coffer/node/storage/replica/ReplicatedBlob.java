@@ -180,6 +180,11 @@ final class ReplicatedBlob implements QuorumWriter {
     return remains;
   }
 
+  @Override
+  public synchronized Flushed flushed() {
+    return new Flushed(copies.stream().filter(copy -> copy.finished).map(Copy::member).toList(), 1);
+  }
+
   private void add(Delivery delivery) {
     var failed = failure;
     if (failed != null) {

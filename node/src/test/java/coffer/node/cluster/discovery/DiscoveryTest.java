@@ -9,12 +9,15 @@ import coffer.node.config.ClusterSettings;
 import coffer.node.config.StartException;
 import coffer.node.peer.AddressBook;
 import coffer.node.peer.Member;
+import coffer.node.peer.PeerGate;
 import coffer.node.peer.PeerNode;
+import coffer.node.peer.Roster;
 import coffer.node.peer.tls.ClusterAuthority;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -141,10 +144,33 @@ final class DiscoveryTest {
   }
 
   @Test
+  void staleNodeLearnsTheMembersFromOneThatIsNewToIt() {
+    var stale = node("a");
+    var added = node("b");
+    var removedId = "c".repeat(32);
+    var staleId = stale.member().nodeId();
+    var addedId = added.member().nodeId();
+    var rosters = start(stale, at(stale)).book.rosters();
+    rosters.applied(new Roster(1, 5, Set.of(staleId, removedId), true));
+    stale.server().guard(new PeerGate(_ -> false, rosters::excludes));
+    var leader = start(added, at(stale, added));
+    assertTrue(rosters.excludes(addedId));
+
+    leader.book.rosters().applied(new Roster(2, 9, Set.of(staleId, addedId), true));
+    assertFalse(leader.givesWay());
+    assertFalse(rosters.excludes(addedId));
+    assertTrue(rosters.excludes(removedId));
+
+    leader.book.rosters().applied(new Roster(1_002, 12, Set.of(addedId), true));
+    assertFalse(leader.givesWay());
+    assertFalse(rosters.excludes(staleId));
+  }
+
+  @Test
   void fencedNodeLearnsItAtTheNewAddressOfAnother() {
     var one = node("a");
     var two = node("b");
-    one.server().shutOut(two.member().nodeId()::equals);
+    one.server().guard(new PeerGate(two.member().nodeId()::equals, _ -> false));
     assertTrue(
         assertThrows(StartException.class, () -> start(two, at(two), one))
             .getMessage()

@@ -10,9 +10,11 @@ import coffer.node.index.FakeCluster;
 import coffer.node.index.decision.MemberDecisions;
 import coffer.node.index.record.Samples;
 import coffer.node.peer.Member;
+import coffer.node.peer.placement.PlacedBlob;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
+import coffer.store.event.Origin;
 import coffer.store.object.WriteCondition;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -106,6 +108,30 @@ final class IndexClientTest {
           call(node, new IndexCall.FindBucket("general")));
     }
     assertRefused(Failure.NO_SUCH_BUCKET, send(1, find(Samples.bucket("no", 9), "k")));
+  }
+
+  @Test
+  void leaderRefusesBlobsThatLackTheirRedundancy() {
+    call(0, new IndexCall.CreateBucket(BUCKET));
+    cluster.nodes.getFirst().group.requireOfNewBlobs(blob -> !blob.holders().contains("removed"));
+    var uncommitted = new UncommittedBlobs();
+    var calls = uncommitted.attachedTo(cluster.nodes.get(1).client, () -> true);
+    var extent = Samples.extent(1, 1, 1, Samples.run(1));
+    var put = new IndexCall.Put(BUCKET, Samples.object("log", "e", extent), WriteCondition.NONE);
+    uncommitted.add(new PlacedBlob("region", Samples.id(1), List.of("removed"), 1, 0));
+    for (var commit :
+        List.of(
+            put,
+            append(0),
+            new IndexCall.Attributed(Origin.STORE, put),
+            new IndexCall.PutPart(BUCKET, "log", Samples.id(7), extent, Optional.empty()),
+            new IndexCall.ReplaceBlob(new byte[] {1}, Samples.id(2), Samples.id(1)))) {
+      assertRefused(Failure.UNAVAILABLE, calls.call("region", commit, IndexCalls.DEADLINE));
+    }
+    assertEquals(new IndexReply.Found(Optional.empty()), call(0, find(BUCKET, "log")));
+    uncommitted.add(new PlacedBlob("region", Samples.id(1), List.of("node0", "node1"), 1, 0));
+    get(calls.call("region", put, IndexCalls.DEADLINE));
+    assertEquals(1, size());
   }
 
   @Test

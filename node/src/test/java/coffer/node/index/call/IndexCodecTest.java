@@ -19,6 +19,7 @@ import coffer.node.index.record.StreamOwner;
 import coffer.node.index.record.StreamPage;
 import coffer.node.peer.Member;
 import coffer.node.peer.level.Sighting;
+import coffer.node.peer.placement.PlacedBlob;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.bucket.QuotaUse;
@@ -123,6 +124,9 @@ final class IndexCodecTest {
                 Optional.of(7L),
                 Optional.of("denied"),
                 Optional.empty())),
+        new IndexCall.Placed(
+            List.of(new PlacedBlob("region", Samples.id(1), List.of("n1", "n2"), 1, 0)),
+            new IndexCall.Put(bucket, object(), condition)),
         new IndexCall.Attributed(
             Origin.STORE, new IndexCall.Tag(bucket, "k", Optional.empty(), "")),
         new IndexCall.AddEvent("webhook/a", new byte[] {1}),

@@ -71,10 +71,7 @@ final class ReplicaMain {
       group = new LogGroup(rows, group.founder(), group.snapshots(), group.terms());
     }
     var transport =
-        new PeerTransport(
-            new InetSocketAddress("127.0.0.1", raftPort),
-            peer.tls().keyManager(),
-            peer.tls().trustManagerWithout(node -> false));
+        new PeerTransport(new InetSocketAddress("127.0.0.1", raftPort), peer.tls().context());
     var logs =
         RatisServer.start(
             raft, Map.of(GROUP, group), transport, new Workers(), ReplicaMain::shorten);

@@ -35,6 +35,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.server.RaftServerConfigKeys;
@@ -349,10 +350,9 @@ public final class TestCluster implements AutoCloseable {
       store.setCertificateEntry("authority", authority);
       var trust = TrustManagerFactory.getInstance("PKIX");
       trust.init(store);
-      return new PeerTransport(
-          new InetSocketAddress("127.0.0.1", port),
-          keys.getKeyManagers()[0],
-          trust.getTrustManagers()[0]);
+      var tls = SSLContext.getInstance("TLS");
+      tls.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+      return new PeerTransport(new InetSocketAddress("127.0.0.1", port), tls);
     } catch (GeneralSecurityException | IOException e) {
       throw new IllegalStateException(e);
     }

@@ -7,6 +7,7 @@ import static coffer.node.storage.coded.CodedCluster.refusal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import coffer.node.peer.placement.PlacedBlob;
 import coffer.node.storage.BlobWriter;
 import coffer.store.Failure;
 import java.util.ArrayList;
@@ -76,6 +77,23 @@ final class RestartingBlobTest {
     appends.forEach(CodedCluster::get);
     get(finished);
     assertOnlyCopies(cluster, writer.blobId(), LENGTH);
+  }
+
+  @Test
+  void placesAreReportedForTheBlobThatIsCommitted() {
+    var placed = new ArrayList<PlacedBlob>();
+    gateway.blobs.onPlaced(placed::add);
+    assertEquals(get(cluster.upload(gateway, LENGTH)), placed.getLast().blobId());
+    assertEquals(9, placed.getLast().holders().size());
+    assertEquals(5, placed.getLast().needed());
+
+    var writer = underWay();
+    cluster.node(2).down = true;
+    assertEquals(get(cluster.upload(writer, 12, LENGTH)), placed.getLast().blobId());
+    assertEquals(
+        Set.of(gateway.member.nodeId(), cluster.node(1).member.nodeId()),
+        Set.copyOf(placed.getLast().holders()));
+    assertEquals(1, placed.getLast().needed());
   }
 
   @Test

@@ -1,9 +1,12 @@
 package coffer.node.index.log.raft;
 
+import javax.net.ssl.SSLContext;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
+import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
@@ -11,6 +14,10 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.ClientAuth;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.IdentityCipherSuiteFilter;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.JdkSslContext;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 
 /**
  * The gRPC transport of Ratis with mutual TLS, extended by {@link FollowerProgress} and {@link
@@ -19,6 +26,7 @@ import org.apache.ratis.server.protocol.TermIndex;
  * <p>Public with a public constructor, since Ratis instantiates it by class name.
  */
 public final class MutualTlsRpc implements RpcType {
+  static final String TLS_KEY = "coffer.tls";
 
   @Override
   public String name() {
@@ -34,9 +42,11 @@ public final class MutualTlsRpc implements RpcType {
     private final FollowerProgress followers;
     private final GatedServer gates;
     private final PeerAddresses addresses;
+    private final SSLContext tls;
 
     Factory(Parameters parameters) {
       super(parameters);
+      tls = parameters.getNonNull(TLS_KEY, SSLContext.class);
       gates = parameters.getNonNull(GatedServer.KEY, GatedServer.class);
       followers = parameters.getNonNull(FollowerProgress.KEY, FollowerProgress.class);
       addresses = parameters.getNonNull(PeerAddresses.KEY, PeerAddresses.class);
@@ -44,9 +54,28 @@ public final class MutualTlsRpc implements RpcType {
 
     @Override
     public GrpcServices newRaftServerRpc(RaftServer server) {
-      var rpc = super.newRaftServerRpc(AddresseeCheck.around(gates.around(server)));
+      var rpc =
+          GrpcServicesImpl.newBuilder()
+              .setServer(AddresseeCheck.around(gates.around(server)))
+              .setCustomizer(GrpcServices.Customizer.getDefaultInstance())
+              .setServerSslContextForServer(sslContext(/* client= */ false))
+              .setServerSslContextForClient(sslContext(/* client= */ true))
+              .build();
       addresses.attach(rpc);
       return rpc;
+    }
+
+    /** The contexts that Ratis would build check a peer only in the handshake. */
+    private SslContext sslContext(boolean client) {
+      return new JdkSslContext(
+          tls,
+          client,
+          /* ciphers= */ null,
+          IdentityCipherSuiteFilter.INSTANCE,
+          GrpcUtil.ALPN,
+          ClientAuth.REQUIRE,
+          new String[] {"TLSv1.3"},
+          /* startTls= */ false);
     }
 
     @Override

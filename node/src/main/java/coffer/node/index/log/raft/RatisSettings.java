@@ -4,11 +4,11 @@ import coffer.node.index.log.PeerTransport;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
-import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.RaftServerConfigKeys.Log;
 import org.apache.ratis.server.RaftServerConfigKeys.Snapshot;
@@ -103,8 +103,7 @@ public final class RatisSettings {
     var parameters = new Parameters();
     parameters.put(FollowerProgress.KEY, followers, FollowerProgress.class);
     parameters.put(PeerAddresses.KEY, addresses, PeerAddresses.class);
-    GrpcConfigKeys.TLS.setConf(
-        parameters, new GrpcTlsConfig(transport.keyManager(), transport.trustManager(), true));
+    parameters.put(MutualTlsRpc.TLS_KEY, transport.tls(), SSLContext.class);
     return parameters;
   }
 }

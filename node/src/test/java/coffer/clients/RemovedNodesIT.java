@@ -1,0 +1,130 @@
+package coffer.clients;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import coffer.kms.rootkey.RootKeySource;
+import coffer.kms.rootkey.RootKeys;
+import coffer.node.config.DataFolder;
+import coffer.node.config.StartException;
+import coffer.node.index.Announcement;
+import coffer.node.peer.AddressBook;
+import coffer.node.peer.HttpPeerCalls;
+import coffer.node.peer.Member;
+import coffer.node.peer.PeerException;
+import coffer.node.peer.PeerServer;
+import coffer.node.peer.tls.ClusterAuthority;
+import coffer.node.peer.tls.NodeName;
+import coffer.node.peer.tls.NodeTls;
+import coffer.node.start.ClusterFolder;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.core.sync.RequestBody;
+
+/** Nodes that are decommissioned, dead or alive, and then left running or started again. */
+@StartsCluster
+@Timeout(400)
+final class RemovedNodesIT {
+  private static final byte[] BODY = new byte[300_000];
+
+  @Test
+  void removedNodesStayOutAndAStaleMemberReturns(@TempDir Path data) throws Exception {
+    try (var cluster = new JoinedNodes(data)) {
+      var first = cluster.first();
+      var joined = cluster.join(JoinedNodes.ZONE, JoinedNodes.ZONE);
+      var stale = joined.getFirst();
+      var running = joined.getLast();
+      awaitHealthy(first, 3);
+      stale.stop();
+      var dead = cluster.join(JoinedNodes.ZONE).getFirst();
+      stale.startAgain();
+      awaitHealthy(stale, 4);
+      try (var s3 = stale.s3()) {
+        s3.createBucket(b -> b.bucket("kept"));
+        s3.putObject(b -> b.bucket("kept").key("object"), RequestBody.fromBytes(BODY));
+      }
+
+      dead.stop();
+      decommission(dead, first);
+      assertCertificateIsUseless(dead, first);
+      assertRefusesToStart(dead);
+
+      decommission(running, running);
+      HealthPages.await(() -> listens(running), listening -> !listening);
+      running.stop();
+      assertRefusesToStart(running);
+
+      awaitHealthy(first, 2);
+      try (var s3 = first.s3()) {
+        assertArrayEquals(
+            BODY, s3.getObjectAsBytes(b -> b.bucket("kept").key("object")).asByteArray());
+      }
+    }
+  }
+
+  private static void awaitHealthy(StartedServer asked, int nodes) {
+    JoinedNodes.await(
+        asked,
+        status ->
+            status.healthy()
+                && status.nodes().size() == nodes
+                && status.groups().stream()
+                    .allMatch(group -> group.voters().size() == Math.min(3, nodes)));
+  }
+
+  private static String id(StartedServer node) {
+    return DataFolder.openUnlocked(node.data()).nodeId();
+  }
+
+  private static void decommission(StartedServer node, StartedServer through) {
+    var said = Coffer.run("decommission", "--node", id(node), "--data", through.data().toString());
+    assertTrue(said.endsWith("exit 0"), said);
+  }
+
+  private static boolean listens(StartedServer node) {
+    try (var socket = new Socket("127.0.0.1", node.port())) {
+      return socket.isConnected();
+    } catch (IOException refused) {
+      return false;
+    }
+  }
+
+  private static void assertRefusesToStart(StartedServer node) {
+    var refusal = assertThrows(StartException.class, node::startAgain).toString();
+    assertTrue(refusal.contains("removed from its cluster"), refusal);
+  }
+
+  /** Calls as a removed node does that has not learned of its removal. */
+  private static void assertCertificateIsUseless(StartedServer removed, StartedServer member) {
+    var folder = DataFolder.openUnlocked(removed.data());
+    var book = new AddressBook(folder.peers());
+    var self = book.byId(id(removed)).orElseThrow().in(Member.State.ACTIVE);
+    var called = book.byId(id(member)).orElseThrow();
+    awaitHealthy(member, 3);
+    try (var rootKey = RootKeys.open(new RootKeySource.GeneratedFile(), removed.data())) {
+      var authority =
+          ClusterAuthority.open(ClusterFolder.tls(removed.data()), rootKey, Clock.systemUTC());
+      var name = new NodeName(folder.clusterId(), self.zone(), self.nodeId());
+      try (var calls = new HttpPeerCalls(new NodeTls(authority, name, List.of(self.host())))) {
+        for (var path :
+            List.of("/status", "/index/region", "/chunks/held", "/snapshot/region", "/admin")) {
+          var refusal =
+              assertThrows(
+                  PeerException.class, () -> calls.open(called, path, Duration.ofSeconds(20)));
+          assertTrue(PeerServer.saysNotAMember(refusal), path + ": " + refusal);
+        }
+        var rejoin = Announcement.send(calls, self, folder.peers(), Duration.ofSeconds(1));
+        assertThrows(CompletionException.class, rejoin.toCompletableFuture()::join);
+      }
+    }
+  }
+}

@@ -1,0 +1,106 @@
+package coffer.node.peer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import coffer.node.peer.PeerHandler.Answer;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests of the port for calls, whose connections are open before a node is removed. */
+@Timeout(60)
+final class PeerGateTest {
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+  private static final List<String> PATHS =
+      List.of("/status", "/membership/x", "/index/zone/z", "/chunks/x", "/admin/x", "/greet/x");
+
+  private final Set<String> removed = ConcurrentHashMap.newKeySet();
+  private final PeerGate gate = new PeerGate(_ -> false, removed::contains);
+  private PeerNode caller;
+  private PeerNode called;
+
+  @BeforeEach
+  void connect(@TempDir Path folder) {
+    var authority = PeerNode.authority(folder);
+    caller = new PeerNode(authority, "caller");
+    called = new PeerNode(authority, "called");
+    caller.calls().guard(gate);
+    called.server().guard(gate);
+    called
+        .server()
+        .register("/", _ -> CompletableFuture.completedStage(new Answer.Whole(new byte[0])));
+    PATHS.forEach(this::call);
+  }
+
+  @AfterEach
+  void close() {
+    caller.close();
+    called.close();
+  }
+
+  private void call(String path) {
+    caller.calls().call(called.member(), path, new byte[0], TIMEOUT).toCompletableFuture().join();
+  }
+
+  @Test
+  void removedCallerGetsOnlyWhatAJoiningNodeNeeds() {
+    removed.add("caller");
+    Traffic.BEFORE_JOINING.forEach(this::call);
+    assertFalse(called.server().hasRefused("caller"));
+    for (var path : PATHS) {
+      var failure = assertThrows(CompletionException.class, () -> call(path));
+      assertTrue(
+          PeerServer.saysNotAMember(assertInstanceOf(PeerException.class, failure.getCause())),
+          path);
+    }
+    assertTrue(called.server().hasRefused("caller"));
+  }
+
+  @Test
+  void removedNodeIsSentNothingButGreetings() {
+    removed.add("called");
+    for (var path : PATHS) {
+      assertThrows(CompletionException.class, () -> call(path), path);
+      assertThrows(PeerException.class, () -> caller.calls().open(called.member(), path, TIMEOUT));
+    }
+    assertThrows(CompletionException.class, () -> call("/fenced"));
+    assertFalse(caller.calls().reachable(called.member()));
+    call(Traffic.GREET);
+  }
+
+  @Test
+  void endlessAnswerEndsAfterTheRemoval() throws IOException {
+    var endless =
+        new Answer.Streamed(
+            body -> {
+              while (true) {
+                body.write(new byte[1024]);
+              }
+            });
+    try (var server = PeerServer.bind(called.tls(), "127.0.0.1", 0, Duration.ofSeconds(3))) {
+      server.guard(gate);
+      server.register("/feed", _ -> CompletableFuture.completedStage(endless));
+      try (var feed =
+          caller.calls().open(PeerNode.member("called", server.port()), "/feed", TIMEOUT)) {
+        assertEquals(0, feed.read());
+        removed.add("caller");
+        assertThrows(IOException.class, () -> feed.transferTo(OutputStream.nullOutputStream()));
+      }
+    }
+  }
+}
