@@ -280,6 +280,7 @@ public final class Node implements AutoCloseable {
     base.others().ifPresent(others -> stopWith("leadership", others::transferLeadership));
     stopWith("drain delay", drain::begin);
     stopWith("readiness", () -> ready = false);
+    base.others().ifPresent(others -> stopWith("notice of the stop", others.health()::announceStop));
     ready = true;
     // Started late, since both cores are busy until then.
     if (settings.s3()) {

@@ -13,6 +13,7 @@ import coffer.node.cluster.status.ClusterStatusSource.Copies;
 import coffer.node.cluster.status.Findings;
 import coffer.node.cluster.status.NodeStatus;
 import coffer.node.cluster.status.OverloadReport;
+import coffer.node.cluster.status.PeerView;
 import coffer.node.cluster.status.Progress;
 import coffer.node.config.NodeSettings;
 import coffer.node.index.GroupRows;
@@ -106,8 +107,8 @@ final class LocalHealth implements AutoCloseable {
 
   /** See {@link ClusterStatusSource#own}. */
   NodeStatus report(
-      Findings found, Copies copies, @Nullable Integer zoneMembers, Set<String> unheard) {
-    return source.own(found, copies, background(), zoneMembers, unheard, overload.get());
+      Findings found, Copies copies, @Nullable Integer zoneMembers, Set<String> unheard, @Nullable PeerView peerView) {
+    return source.own(found, copies, background(), zoneMembers, unheard, overload.get(), peerView);
   }
 
   /** The state of the repair; a node without one misses nothing. */

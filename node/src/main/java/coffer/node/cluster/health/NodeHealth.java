@@ -192,6 +192,13 @@ public final class NodeHealth implements AutoCloseable {
     return parts.disk().status().stream().anyMatch(drive -> fileSystem.equals(drive.fileSystem()));
   }
 
+  /** Tells the other nodes not to count on this one, which is about to stop. */
+  public void announceStop() {
+    if (survey instanceof PeerSurvey ofCluster) {
+      ofCluster.announceStop();
+    }
+  }
+
   /** Whether this node can serve any bucket. */
   public boolean ready() {
     return local.canWrite() && survey.ready();

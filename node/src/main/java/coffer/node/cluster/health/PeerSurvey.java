@@ -6,6 +6,9 @@ import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.ClusterStatusSource;
 import coffer.node.cluster.status.NodeStatus;
 import coffer.node.cluster.status.OwnReport;
+import coffer.node.cluster.status.PeerView;
+import coffer.node.cluster.status.PeerView.Link;
+import coffer.node.cluster.status.PeerView.Port;
 import coffer.node.cluster.status.Reachability;
 import coffer.node.cluster.status.Readiness;
 import coffer.node.cluster.status.RecentReports;
@@ -13,13 +16,17 @@ import coffer.node.cluster.status.Reports;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.Member;
+import coffer.node.peer.PeerHandler;
 import coffer.node.peer.placement.Scope;
 import coffer.worker.Workers;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -54,6 +61,9 @@ final class PeerSurvey implements Survey {
   private final Readiness readiness = new Readiness(System::nanoTime);
   private final OwnReport own;
   private final ProgressWatch progress;
+  private final OwnLinks links = new OwnLinks(System::nanoTime);
+  private final PortProbes probes;
+  private volatile boolean stopping;
   private volatile long unmoved = UNCOUNTED;
 
   /** By node id, the number of its calls at the last tick; for the thread that watches. */
@@ -86,6 +96,7 @@ final class PeerSurvey implements Survey {
               parts.time().observe(report.id(), report.clock());
             },
             System::nanoTime);
+    probes = new PortProbes(this::probedPorts, workers);
     own = new OwnReport(this::report, reporting, System::nanoTime);
   }
 
@@ -99,7 +110,46 @@ final class PeerSurvey implements Survey {
         local.findings(progress.progress()),
         local.repair(leaving ? unmoved : 0),
         peers.zoneMembers().getAsInt(),
-        reachability.unheard());
+        reachability.unheard(),
+        new PeerView(links.faults(failingLinks(), reachability::isHeardByAny), stopping));
+  }
+
+  /** All nodes call each other every second, so these calls test the first port of each. */
+  private Set<Link> failingLinks() {
+    var self = index.view().self().nodeId();
+    var failing = new HashSet<>(probes.failing());
+    for (var node : index.view().all()) {
+      if (!node.nodeId().equals(self) && !peers.calls().reachable(node)) {
+        failing.add(new Link(node.nodeId(), Port.CALLS));
+      }
+    }
+    return failing;
+  }
+
+  private Map<Link, InetSocketAddress> probedPorts() {
+    var targets = OwnLinks.raftTargets(own.last().id(), own.last().groups());
+    var addresses = new HashMap<Link, InetSocketAddress>();
+    for (var node : index.view().all()) {
+      if (targets.contains(node.nodeId())) {
+        for (var port : Port.values()) {
+          addresses.put(
+              new Link(node.nodeId(), port), new InetSocketAddress(node.host(), port.of(node)));
+        }
+      }
+    }
+    return addresses;
+  }
+
+  private CompletionStage<PeerHandler.Answer> answer(PeerHandler.Call call) {
+    progress.onQuestion(call.caller().node(), call.body());
+    return call.path().equals(Reachability.PROBE_FIRST)
+        ? probes.refresh().thenCompose(_ -> own.handle(call))
+        : own.handle(call);
+  }
+
+  /** Reports from now on that this node is about to stop. */
+  void announceStop() {
+    stopping = true;
   }
 
   private boolean isLeaving() {
@@ -108,14 +158,8 @@ final class PeerSurvey implements Survey {
 
   @Override
   public void start() {
-    peers
-        .server()
-        .register(
-            ClusterStatusSource.PATH,
-            call -> {
-              progress.onQuestion(call.caller().node(), call.body());
-              return own.handle(call);
-            });
+    peers.server().register(ClusterStatusSource.PATH, this::answer);
+    probes.start();
     local.start(Duration.ofMinutes(10));
     workers.every(Reachability.TICK, "calling the other nodes", this::watch);
     // It may wait for the index and for locks, unlike the one that watches the other nodes.
@@ -198,7 +242,7 @@ final class PeerSurvey implements Survey {
   @Override
   public CompletionStage<Reports> ask(boolean waits) {
     // Reports that are old count as slow.
-    return CompletableFuture.allOf(reachability.askAll(), own.fresh().toCompletableFuture())
+    return CompletableFuture.allOf(reachability.askAll(), probes.refresh().thenCompose(_ -> own.fresh()))
         .completeOnTimeout(null, waits ? Reachability.WAIT.toMillis() : 0, TimeUnit.MILLISECONDS)
         .thenApply(_ -> lastReports());
   }

@@ -120,7 +120,7 @@ final class SoleSurvey implements Survey, LocalCopies.Listener {
             0,
             repair.compared() && counted == local.groups().size(),
             repair.scrubbedAt());
-    return local.report(findings, copies, null, Set.of());
+    return local.report(findings, copies, null, Set.of(), null);
   }
 
   @Override

@@ -54,8 +54,10 @@ public final class ClusterStatusSource {
       Background background,
       @Nullable Integer zoneMembers,
       Set<String> unheard,
-      Optional<OverloadReport> overload) {
+      Optional<OverloadReport> overload,
+      @Nullable PeerView peerView) {
     var disks = drives.status();
+    var crowding = drives.piecesOfOneBlob();
     return new NodeStatus(
         members.self().nodeId(),
         now.missing(),
@@ -71,9 +73,10 @@ public final class ClusterStatusSource {
         found,
         background,
         LevelStatus.of(index.level().levels()),
-        disks.stream().map(DriveReport::of).toList(),
+        disks.stream().map(drive -> DriveReport.of(drive, crowding.getOrDefault(drive.id(), 1))).toList(),
         unheard.stream().sorted().toList(),
-        overload.orElse(null));
+        overload.orElse(null),
+        peerView);
   }
 
   private Group group(Replica replica) {

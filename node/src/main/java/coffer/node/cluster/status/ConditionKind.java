@@ -64,6 +64,10 @@ public enum ConditionKind {
   NODES_CUT_OFF(
       Severity.WARNING,
       "Check that these nodes can connect to the cluster ports of all others, and stop no others."),
+  NODES_STOPPING(Severity.WARNING, "Stop no others before \"coffer ok-to-stop\" allows it."),
+  LINKS_BROKEN(
+      Severity.WARNING,
+      "Open all three cluster ports between these nodes, in both directions, and stop no others."),
   NODES_BELOW_LEVEL(Severity.WARNING, "Upgrade them; the cluster cannot be downgraded."),
   NO_LEADER(
       Severity.WARNING,

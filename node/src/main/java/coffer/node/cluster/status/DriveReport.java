@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param errors I/O errors since the node started
  * @param fileSystem the same text for folders on one file system of a node; null if unknown
  * @param outOfInodes whether that is why it is full
+ * @param piecesOfOneBlob the most pieces of one blob that it is known to hold; at least 1
  */
 public record DriveReport(
     String id,
@@ -33,11 +34,20 @@ public record DriveReport(
     long storedBytes,
     long errors,
     @Nullable String fileSystem,
-    boolean outOfInodes) {
+    boolean outOfInodes,
+    int piecesOfOneBlob) {
   /** The name of the data folder's drive. All other names are absolute paths. */
   public static final String DATA_FOLDER = DriveStatus.DATA_FOLDER;
 
+  public DriveReport {
+    piecesOfOneBlob = Math.max(1, piecesOfOneBlob);
+  }
+
   public static DriveReport of(DriveStatus drive) {
+    return of(drive, 1);
+  }
+
+  static DriveReport of(DriveStatus drive, int piecesOfOneBlob) {
     return new DriveReport(
         drive.id(),
         drive.dataFolder() ? DATA_FOLDER : drive.path().toString(),
@@ -51,7 +61,8 @@ public record DriveReport(
         drive.storedBytes(),
         drive.errors(),
         drive.fileSystem().isEmpty() ? null : Integer.toHexString(drive.fileSystem().hashCode()),
-        drive.reason().equals(DriveStatus.NO_INODES));
+        drive.reason().equals(DriveStatus.NO_INODES),
+        piecesOfOneBlob);
   }
 
   public boolean is(State asked) {

@@ -40,6 +40,8 @@ final class NodeConditions {
                 ConditionKind.NODES_CUT_OFF,
                 reports.finding(found -> found.progress().cutOff()),
                 "The nodes that a write needs are running, but cannot be reached from %s."),
+            about(ConditionKind.NODES_STOPPING, reports.stopping(), "Draining before a stop: %s."),
+            BrokenLink.conditions(reports),
             about(ConditionKind.NODES_JOINING, joining, "Still joining: %s."),
             about(
                 ConditionKind.ZONE_SPLIT,

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param drives the data folder first; absent from earlier versions
  * @param unheard ids of the nodes of which it has no present sign; absent from earlier versions
  * @param overload absent unless it is overloaded, and from earlier versions
+ * @param peerView absent from a standalone node, and from earlier versions
  */
 public record NodeStatus(
     String id,
@@ -42,7 +43,8 @@ public record NodeStatus(
     @Nullable LevelStatus level,
     @Nullable List<DriveReport> drives,
     @Nullable List<String> unheard,
-    @Nullable OverloadReport overload) {
+    @Nullable OverloadReport overload,
+    @Nullable PeerView peerView) {
 
   /**
    * A Raft group that it has a replica of.

@@ -52,6 +52,9 @@ public final class Reachability {
 
   private static final int QUESTIONS_MAX = 3;
 
+  /** The query that has the node probe its links first. Earlier releases ignore it. */
+  public static final String PROBE_FIRST = "?probe";
+
   private final Members members;
   private final PeerCalls calls;
   private final Supplier<byte[]> questions;
@@ -132,7 +135,7 @@ public final class Reachability {
       unheard = ids(node -> node.presence.unheard());
       due = others.stream().filter(member -> isDue(watched(member))).toList();
     }
-    due.forEach(this::ask);
+    due.forEach(member -> { var _ = ask(member, ""); });
   }
 
   /** A voter forgets a leader that it does not hear from. */
@@ -152,11 +155,11 @@ public final class Reachability {
   /** Asks all nodes now; completes when those that may answer have answered or failed. */
   public CompletableFuture<Void> askAll() {
     var awaited = new ArrayList<CompletableFuture<Void>>();
-    others().forEach(member -> awaited.add(ask(member)));
+    others().forEach(member -> awaited.add(ask(member, PROBE_FIRST)));
     return CompletableFuture.allOf(awaited.toArray(CompletableFuture[]::new));
   }
 
-  private CompletableFuture<Void> ask(Member member) {
+  private CompletableFuture<Void> ask(Member member, String query) {
     Watched node;
     Question question;
     boolean hopeless;
@@ -172,7 +175,7 @@ public final class Reachability {
     }
     var _ =
         calls
-            .call(member, ClusterStatusSource.PATH, questions.get(), TIMEOUT)
+            .call(member, ClusterStatusSource.PATH + query, questions.get(), TIMEOUT)
             .thenApply(answer -> StatusPage.parse(answer, NodeStatus.class))
             .whenComplete(
                 (report, failure) -> {
@@ -255,6 +258,14 @@ public final class Reachability {
   /** Ids of the other nodes of which this one has no present sign. Takes no lock. */
   public Set<String> unheard() {
     return unheard;
+  }
+
+  /** Whether the node is up, or another one that is up hears from it. */
+  public synchronized boolean isHeardByAny(String nodeId) {
+    return watched.values().stream()
+        .filter(node -> is(node, State.UP))
+        .flatMap(node -> node.presence.report().stream())
+        .anyMatch(report -> report.id().equals(nodeId) || report.hears(nodeId));
   }
 
   /** Number of other nodes that have reported, and are not down. */

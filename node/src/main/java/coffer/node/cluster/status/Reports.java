@@ -96,6 +96,16 @@ public record Reports(
         : (int) drives.stream().filter(matches).count();
   }
 
+  /** Empty if the node does not answer, is standalone, or runs an earlier release. */
+  Optional<PeerView> peerView(Member member) {
+    return of(member).map(NodeStatus::peerView);
+  }
+
+  /** The nodes that still answer, but are draining before they stop. */
+  List<Member> stopping() {
+    return whose(status -> status.peerView() != null && status.peerView().stopping());
+  }
+
   /** The nodes that answer, and whose report matches. */
   List<Member> whose(Predicate<NodeStatus> matches) {
     return members().stream().filter(member -> of(member).filter(matches).isPresent()).toList();

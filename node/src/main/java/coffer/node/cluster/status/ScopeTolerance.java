@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
  */
 final class ScopeTolerance {
   private static final String UNREADABLE = "objects could not be read";
+  private static final String CROWDED = "a drive holds several pieces of one object";
   private static final String REFUSED = "new objects would be refused";
 
   private final Scope scope;
@@ -29,7 +30,10 @@ final class ScopeTolerance {
   private final SlotMargins slots;
   private final List<Limit> limits = new ArrayList<>();
   private final CanFail.Vital vital =
-      new CanFail.Vital(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+      new CanFail.Vital(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+
+  /** Whether all drives are vital already. A firewall can break thousands of links at once. */
+  private boolean drivesNeeded;
 
   private record Limit(Tolerance most, String reason) {}
 
@@ -97,6 +101,9 @@ final class ScopeTolerance {
     int spare = limits.stream().mapToInt(limit -> limit.most.drives()).min().orElseThrow();
     limitDrives(Margin.losses(disks(drives).values(), spare), "drives share a file system");
     needDrives(node, spare, UNREADABLE);
+    int sparePieces = stored.and(slots.reachable()).pieces();
+    limitDrives(Margin.losses(pieces(drives).values(), sparePieces), CROWDED);
+    needCrowdedDrives(node, sparePieces);
     needDrives(
         node, reports.drives(node.nodeId(), DriveReport::stays) - 1 - own.minRedundancy(), REFUSED);
     vital.nodes().put(node.nodeId(), "it is the only node");
@@ -116,6 +123,26 @@ final class ScopeTolerance {
     return drives.stream()
         .filter(ScopeTolerance::isUsed)
         .collect(Collectors.toMap(DriveReport::disk, _ -> 1, Integer::sum));
+  }
+
+  /** The most pieces of one blob that the loss of each file system can take. */
+  private static Map<String, Integer> pieces(List<DriveReport> drives) {
+    return drives.stream()
+        .filter(DriveReport::inService)
+        .collect(Collectors.toMap(DriveReport::disk, DriveReport::piecesOfOneBlob, Integer::sum));
+  }
+
+  /** Notes the drives whose file systems may have more than {@code spare} pieces of one blob. */
+  private void needCrowdedDrives(Member node, int spare) {
+    var drives = reports.drives(node.nodeId());
+    var pieces = pieces(drives);
+    for (var drive : drives) {
+      if (drive.inService() && pieces.getOrDefault(drive.disk(), 0) > spare) {
+        vital
+            .drives()
+            .putIfAbsent(CanFail.Vital.key(node.nodeId(), drive), UNREADABLE + ", since " + CROWDED);
+      }
+    }
   }
 
   private static boolean isUsed(DriveReport drive) {
@@ -154,13 +181,70 @@ final class ScopeTolerance {
     limit(reachable, "too few nodes or drives are in service", UNREADABLE);
     var blobs = stored.and(reachable);
     var nodes = scope.among(reports.members());
-    nodes.stream()
-        .filter(node -> blobs.vitalNodes().contains(node.nodeId()))
-        .forEach(
-            node ->
-                needDrives(node, blobs.piecesByNode().getOrDefault(node.nodeId(), 0), UNREADABLE));
+    for (var node : nodes) {
+      if (blobs.vitalNodes().contains(node.nodeId())) {
+        int spare = blobs.piecesByNode().getOrDefault(node.nodeId(), 0);
+        needDrives(node, spare, UNREADABLE);
+        needCrowdedDrives(node, spare);
+      }
+    }
     needRoom(nodes);
+    for (var node : scope.among(reports.stopping())) {
+      needAllBut(List.of(node), StatusPage.place(node) + " is about to stop");
+    }
+    for (var link : BrokenLink.in(reports)) {
+      var ends = List.of(link.from(), link.to());
+      if (scope.among(ends).size() == ends.size()) {
+        needAllBut(ends, link.text());
+      }
+    }
+    if (scope instanceof Scope.Region) {
+      nodes.stream().filter(node -> reports.isDown(node.nodeId())).forEach(this::noteIfUnreached);
+    }
     return target(nodes.stream().filter(node -> node.state() != Member.State.LEAVING).toList());
+  }
+
+  /**
+   * The margins assume that all nodes that answer stay, and reach each other. Where that is not
+   * so, they hold only for a stop that takes the fault away: that of one of the affected nodes.
+   */
+  private void needAllBut(List<Member> affected, String reason) {
+    limits.add(new Limit(Tolerance.NONE, reason));
+    var nodes = scope.among(reports.members());
+    if (!drivesNeeded) {
+      drivesNeeded = true;
+      for (var node : nodes) {
+        for (var drive : reports.drives(node.nodeId())) {
+          vital.drives().putIfAbsent(CanFail.Vital.key(node.nodeId(), drive), reason);
+        }
+      }
+    }
+    var zones = affected.stream().map(Member::zone).toList();
+    for (var node : nodes) {
+      if (!affected.contains(node)) {
+        vital.nodes().putIfAbsent(node.nodeId(), reason);
+      }
+      if (!zones.contains(node.zone())) {
+        vital.zones().putIfAbsent(node.zone(), reason);
+      }
+    }
+  }
+
+  /** To a node that is cut off, the nodes that carry the cluster seem to be down. */
+  private void noteIfUnreached(Member silent) {
+    var id = silent.nodeId();
+    boolean heard =
+        !reports.whose(other -> other.peerView() != null && other.hears(id)).isEmpty();
+    boolean led =
+        reports.groups().stream()
+            .anyMatch(group -> group.name().equals(scope.id()) && !group.leader().isEmpty());
+    if (heard || !led) {
+      var reason =
+          heard
+              ? " does not answer the node that was asked, but others hear from it"
+              : " may be running: the node that was asked reaches no leader, and may be cut off";
+      vital.unreached().put(id, StatusPage.place(silent) + reason);
+    }
   }
 
   /** What the voters give. Beyond one loss, the layout must give it too. */

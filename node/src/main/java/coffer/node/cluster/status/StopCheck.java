@@ -7,6 +7,7 @@ import coffer.node.peer.placement.Scope;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -26,15 +27,15 @@ public record StopCheck(ClusterStatus status, boolean directoryBuckets) {
       throw new StartException("no node is in zone " + zone + ": coffer status shows the zones");
     }
     return nodes.stream().noneMatch(Node::alive)
-        ? List.of()
-        : objections(nodes, zone, vital -> vital.zones().get(zone));
+        ? unreached(nodes)
+ : objections(nodes, zone, vital -> vital.zones().get(zone));
   }
 
   public List<String> node(String name) {
     var node = find(name);
     return node.alive()
         ? objections(List.of(node), node.zone(), vital -> vital.nodes().get(node.id()))
-        : List.of();
+ : unreached(List.of(node));
   }
 
   /**
@@ -82,7 +83,7 @@ public record StopCheck(ClusterStatus status, boolean directoryBuckets) {
     if (figures == null) {
       return List.of("the node that was asked runs an earlier release, and cannot tell");
     }
-    var objections = new ArrayList<String>();
+    var objections = new ArrayList<>(unreached(stopped));
     for (var scope : figures.scopes()) {
       boolean isRegion = scope.scope().equals(new Scope.Region().id());
       if (isRegion
@@ -110,6 +111,17 @@ public record StopCheck(ClusterStatus status, boolean directoryBuckets) {
                 objections.add(
                     name(node) + " could not start again, since its root key cannot be unsealed"));
     return objections;
+  }
+
+  /** Stopping a node that is down changes nothing, unless it only seems to be down. */
+  private List<String> unreached(List<Node> nodes) {
+    var figures = status.canFail();
+    return figures == null
+        ? List.of()
+        : nodes.stream()
+            .map(node -> figures.scopes().getFirst().vital().unreached().get(node.id()))
+            .filter(Objects::nonNull)
+            .toList();
   }
 
   private Node find(String name) {

@@ -37,6 +37,7 @@ final class DriveSet {
   final Hardware hardware;
   final Claims claims;
   final Searches searches = new Searches();
+  final CrowdedDrives crowded = new CrowdedDrives();
 
   final List<Runnable> changeListeners = new CopyOnWriteArrayList<>();
   final List<Runnable> serviceListeners = new CopyOnWriteArrayList<>();

@@ -107,6 +107,12 @@ public final class Drives implements LocalBlobs, AutoCloseable {
     return set.all().stream().map(Drive::status).toList();
   }
 
+  /** By id, the drives that hold several pieces of one blob, and how many at most. Never blocks. */
+  public Map<String, Integer> piecesOfOneBlob() {
+    // With one drive, the node counts as a whole, and no pass would end an entry.
+    return set.isSeveral() ? set.crowded.mostByDrive() : Map.of();
+  }
+
   /** The latency of the drives in service, by their name and the kind of work. Never blocks. */
   public Map<List<String>, CallTimes> times() {
     var all = new HashMap<List<String>, CallTimes>();

@@ -93,6 +93,7 @@ final class PieceMoves {
     for (var piece : doubled) {
       keepOne(piece, places).ifPresent(kept -> places.put(PieceId.parse(piece.id()), kept));
     }
+    noteCrowding(places);
     for (var piece : blob) {
       var id = PieceId.parse(piece.id());
       var from = places.get(id);
@@ -101,6 +102,13 @@ final class PieceMoves {
         obstacle.ifPresent(why -> left.merge(new Left(from.drive, why), 1L, Long::sum));
       }
     }
+    noteCrowding(places);
+  }
+
+  private void noteCrowding(Map<PieceId, OpenDrive> places) {
+    var drives = new HashMap<PieceId, String>();
+    places.forEach((piece, open) -> drives.put(piece, open.drive.known().id()));
+    places.keySet().stream().findAny().ifPresent(any -> set.crowded.update(any.blobId(), drives));
   }
 
   private List<Drive> destinations(PieceId piece, OpenDrive from, Map<PieceId, OpenDrive> places) {

@@ -201,6 +201,11 @@ final class PieceWrites {
    */
   private CompletableFuture<Void> removeTwins(Lookup found, OpenDrive drive, Set<String> surplus) {
     if (found.piece() instanceof PieceId.Shard && !found.isFree(drive, Set.of())) {
+      long siblings =
+          found.found().getOrDefault(drive, List.of()).stream()
+              .filter(held -> PieceId.parse(held.blobId()).isSiblingOf(found.piece()))
+              .count();
+      set.crowded.add(found.piece().blobId(), drive.drive.known().id(), (int) siblings + 1);
       set.untidy.set(true);
     }
     var twins =

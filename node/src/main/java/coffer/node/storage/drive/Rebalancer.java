@@ -154,6 +154,7 @@ final class Rebalancer implements AutoCloseable {
 
   private boolean pass() throws InterruptedException {
     set.untidy.set(false);
+    set.crowded.passBegins();
     var roles = new HashMap<OpenDrive, Role>();
     set.inService().forEach(open -> roles.put(open, open.drive.known().role()));
     var moves = new PieceMoves(set, writes, this::sheds);
@@ -172,7 +173,8 @@ final class Rebalancer implements AutoCloseable {
         throw ended;
       }
     }
-    if (moves.hasFailed()) {
+    set.crowded.passEnded();
+    if (moves.hasFailed() || !set.crowded.mostByDrive().isEmpty()) {
       set.untidy.set(true);
     }
     if (moves.moved() > 0) {

@@ -1,10 +1,14 @@
 package coffer.node.cluster.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.cluster.status.PeerView.Link;
+import coffer.node.cluster.status.PeerView.LinkFault;
+import coffer.node.cluster.status.PeerView.Port;
 import coffer.node.config.StartException;
 import coffer.node.folder.mirror.MirrorStatus;
 import coffer.node.peer.placement.ClusterMap;
@@ -18,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,6 +36,7 @@ final class CanFailTest {
   private static final List<String> OK = List.of();
 
   private final ReportingNodes cluster = new ReportingNodes();
+  private int piecesOnFirstDrive = 1;
 
   CanFailTest() {
     SlotTable.Entries inTurn = (_, slot) -> ReportingNodes.IDS.get(slot % 3);
@@ -131,6 +137,99 @@ final class CanFailTest {
     return Objects.requireNonNull(nodes.status().canFail());
   }
 
+  /** Tries all 4,096 sets of broken links between three nodes: each direction of each port. */
+  @Test
+  void nodeMayStopExactlyIfTheOtherTwoReachEachOther() {
+    for (int cuts = 0; cuts < 1 << 12; cuts++) {
+      var stoppable = new HashSet<>(ReportingNodes.IDS);
+      int bit = 0;
+      for (var from : ReportingNodes.IDS) {
+        var faults = new ArrayList<LinkFault>();
+        for (var to : ReportingNodes.IDS.stream().filter(id -> !id.equals(from)).toList()) {
+          for (var port : Port.values()) {
+            if ((cuts >> bit++ & 1) == 1) {
+              faults.add(new LinkFault(new Link(to, port), true));
+              stoppable.retainAll(Set.of(from, to));
+            }
+          }
+        }
+        view(from, faults, false);
+      }
+      var status = cluster.status();
+      assertEquals(cuts == 0, status.healthy());
+      assertEquals(cuts == 0 ? ONE : Tolerance.NONE, status.canFail().now());
+      var check = new StopCheck(status, true);
+      for (var id : ReportingNodes.IDS) {
+        assertEquals(stoppable.contains(id), check.node(id).isEmpty());
+        assertEquals(stoppable.contains(id), check.zone("z" + id).isEmpty());
+      }
+    }
+  }
+
+  @Test
+  void brokenLinkForbidsAStopAtOnceAndBecomesAConditionIfItLasts() {
+    var link = new Link("c", Port.RAFT);
+    view("b", List.of(new LinkFault(link, false)), false);
+    assertEquals(List.of("zb/b cannot reach port 2 of zc/c"), check().node("a"));
+    assertEquals(check().node("a"), check().drive("/mnt/1", Optional.of("a")));
+    assertEquals(List.of(), cluster.conditions());
+
+    view("b", List.of(new LinkFault(link, true)), false);
+    assertEquals(List.of("LINKS_BROKEN 1"), cluster.conditions());
+    cluster.node("c").down = true;
+    assertFalse(cluster.conditions().contains("LINKS_BROKEN 1"));
+  }
+
+  @Test
+  void nodeThatOnlySeemsDownMayNotStop() {
+    cluster.node("c").down = true;
+    view("b", List.of(), false);
+    assertEquals(
+        List.of("zc/c does not answer the node that was asked, but others hear from it"),
+        check().node("c"));
+    assertEquals(check().node("c"), check().zone("zc"));
+    cluster.node("b").unheard = List.of("c");
+    assertEquals(OK, check().node("c"));
+
+    cluster.node("b").down = true;
+    cluster.node("a").leader = "";
+    assertTrue(check().node("c").getFirst().endsWith("may be cut off"));
+  }
+
+  @Test
+  void drainingNodeDoesNotCountAsRunning() {
+    view("c", List.of(), true);
+    assertEquals(Tolerance.NONE, figure().now());
+    assertEquals(List.of("zc/c is about to stop"), check().node("b"));
+    assertEquals(OK, check().node("c"));
+    assertEquals(List.of("NODES_STOPPING 1"), cluster.conditions());
+  }
+
+  @Test
+  void driveWithTwoShardsOfABlobCountsTwice() {
+    cluster.node("c").down = true;
+    counted(Map.of("a", 3, "b", 3));
+    var drives = new ArrayList<>(cluster.node("b").drives);
+    drives.set(1, DriveReport.of(TestDrives.drive(1, State.SERVING), 2));
+    cluster.node("b").drives = drives;
+    assertEquals(
+        List.of("objects could not be read, since a drive holds several pieces of one object"),
+        check().drive("/mnt/1", Optional.of("b")));
+    assertEquals(OK, check().drive("/mnt/2", Optional.of("b")));
+  }
+
+  @Test
+  void standaloneNodeCountsEachShardOfACrowdedDrive() {
+    piecesOnFirstDrive = 2;
+    assertEquals(1, alone("abcdef", 2, 3, false));
+    piecesOnFirstDrive = 3;
+    assertEquals(0, alone("abcdef", 2, 3, false));
+  }
+
+  private void view(String node, List<LinkFault> faults, boolean stopping) {
+    cluster.node(node).peerView = Optional.of(new PeerView(faults, stopping));
+  }
+
   @Test
   void voterThatLagsIsNoSpare() {
     cluster.node("c").applied = 1;
@@ -153,7 +252,7 @@ final class CanFailTest {
     drives.set(
         0,
         new DriveReport(
-            "0", "data", "full", false, false, false, 1 << 30, 0, 0, 0, 0, null, false));
+            "0", "data", "full", false, false, false, 1 << 30, 0, 0, 0, 0, null, false, 1));
     cluster.node("c").drives = drives;
     assertEquals(Tolerance.NONE, figure().now());
     assertEquals("the index has no voter to spare", figure().limit());
@@ -230,7 +329,7 @@ final class CanFailTest {
                 at ->
                     DriveReport.of(
                         TestDrives.drive(
-                            at, State.SERVING, "", 1, fileSystems.substring(at, at + 1))))
+                            at, State.SERVING, "", 1, fileSystems.substring(at, at + 1)), at == 0 ? piecesOnFirstDrive : 1))
             .toList();
     var map = new ClusterMap(cluster.map().members().subList(0, 1), Set.of(), cluster.layouts);
     var mirrored =

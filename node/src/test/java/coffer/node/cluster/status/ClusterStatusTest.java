@@ -53,6 +53,7 @@ final class ClusterStatusTest {
               null,
               null,
               null,
+              null,
               null));
     }
     return ClusterStatus.of("c1", members, reports);

@@ -61,6 +61,7 @@ final class ReportingNodes {
     List<String> rolledBack = List.of();
     List<Census> censuses = List.of();
     int drivesAbsent;
+    Optional<PeerView> peerView = Optional.empty();
     List<String> unheard = List.of();
     Optional<OverloadReport> overload = Optional.empty();
 
@@ -159,7 +160,8 @@ final class ReportingNodes {
         node.earlierRelease ? null : LevelStatus.of(levels),
         node.earlierRelease ? null : node.drives,
         node.earlierRelease ? null : node.unheard,
-        node.overload.orElse(null));
+        node.overload.orElse(null),
+        node.peerView.orElse(null));
   }
 
   /** Lets {@code a} report a count of the region, of the nodes that answer now. */
