@@ -24,6 +24,7 @@ final class JoinTrial {
    */
   static void run(OpenedFolder opened, PeerEndpoint peering, ActorSystem<?> system) {
     var settings = opened.settings();
+    EssentialSettings.of(settings).requireSameAs(peering.others(), peering.calls());
     requireFree(peering.self().host(), peering.self().raftPort());
     requireFree(settings.host(), settings.port());
     KeyServices.requireValidAccounts(

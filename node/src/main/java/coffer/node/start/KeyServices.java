@@ -254,6 +254,11 @@ final class KeyServices {
     return root.map(RootUser::rotate).orElse(Rotation.OF_ENVIRONMENT);
   }
 
+  /** Empty if the root credentials are those of the environment. */
+  Optional<Credentials> generatedRootCredentials() {
+    return root.map(RootUser::credentials);
+  }
+
   KeyServiceGateway.Dependencies dependencies() {
     return dependencies;
   }

@@ -62,6 +62,7 @@ final class MemberStart {
     var rotation =
         new RotationWatch(folder, opened.rootKey(), peering.calls(), clock, opened.workers());
     peering.server().register(RotationWatch.PATH, rotation);
+    peering.server().register(EssentialSettings.PATH, EssentialSettings.of(opened.settings()));
     peering.findOthers(restart, opened.workers());
     var admission = rotation.admission();
     peering.requireAdmitted();

@@ -62,6 +62,11 @@ public final class RootUser implements AutoCloseable {
     return identities;
   }
 
+  /** The credentials of the last rotation. */
+  public Credentials credentials() {
+    return identities.root();
+  }
+
   /** Replaces the credentials of all nodes by new random ones. Blocks. */
   public Rotation rotate() {
     boolean everywhere = true;

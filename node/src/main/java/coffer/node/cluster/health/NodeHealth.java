@@ -16,6 +16,7 @@ import coffer.node.cluster.status.LayoutStatus;
 import coffer.node.cluster.status.OverloadReport;
 import coffer.node.cluster.status.Reports;
 import coffer.node.cluster.status.Safeguards;
+import coffer.node.cluster.status.SettingDigests;
 import coffer.node.cluster.status.TargetBacklog;
 import coffer.node.cluster.status.TrustHealth;
 import coffer.node.config.NodeSettings;
@@ -190,6 +191,13 @@ public final class NodeHealth implements AutoCloseable {
 
   private boolean hasDriveOn(String fileSystem) {
     return parts.disk().status().stream().anyMatch(drive -> fileSystem.equals(drive.fileSystem()));
+  }
+
+  /** Lets the other nodes compare their settings with this one's from now on. */
+  public void watchSettings(Supplier<SettingDigests> source) {
+    if (survey instanceof PeerSurvey ofCluster) {
+      ofCluster.watchSettings(source);
+    }
   }
 
   /** Tells the other nodes not to count on this one, which is about to stop. */

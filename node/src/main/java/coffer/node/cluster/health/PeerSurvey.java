@@ -13,6 +13,7 @@ import coffer.node.cluster.status.Reachability;
 import coffer.node.cluster.status.Readiness;
 import coffer.node.cluster.status.RecentReports;
 import coffer.node.cluster.status.Reports;
+import coffer.node.cluster.status.SettingDigests;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.Member;
@@ -35,6 +36,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.function.Supplier;
 
 /**
  * The survey of a cluster. Each node looks after its own copies; once one of them lacks any or is
@@ -64,6 +66,7 @@ final class PeerSurvey implements Survey {
   private final OwnLinks links = new OwnLinks(System::nanoTime);
   private final PortProbes probes;
   private volatile boolean stopping;
+  private volatile Optional<Supplier<SettingDigests>> settings = Optional.empty();
   private volatile long unmoved = UNCOUNTED;
 
   /** By node id, the number of its calls at the last tick; for the thread that watches. */
@@ -111,7 +114,7 @@ final class PeerSurvey implements Survey {
         local.repair(leaving ? unmoved : 0),
         peers.zoneMembers().getAsInt(),
         reachability.unheard(),
-        new PeerView(links.faults(failingLinks(), reachability::isHeardByAny), stopping));
+        new PeerView(links.faults(failingLinks(), reachability::isHeardByAny), stopping, settings.map(Supplier::get).orElse(null)));
   }
 
   /** All nodes call each other every second, so these calls test the first port of each. */
@@ -145,6 +148,10 @@ final class PeerSurvey implements Survey {
     return call.path().equals(Reachability.PROBE_FIRST)
         ? probes.refresh().thenCompose(_ -> own.handle(call))
         : own.handle(call);
+  }
+
+  void watchSettings(Supplier<SettingDigests> source) {
+    settings = Optional.of(source);
   }
 
   /** Reports from now on that this node is about to stop. */

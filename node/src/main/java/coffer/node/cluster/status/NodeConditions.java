@@ -19,6 +19,7 @@ final class NodeConditions {
             disks(reports),
             certificates(reports),
             upkeep(reports),
+            SettingDigests.conditions(reports),
             strictness(reports))
         .flatMap(part -> part);
   }

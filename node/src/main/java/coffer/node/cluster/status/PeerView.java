@@ -2,14 +2,16 @@ package coffer.node.cluster.status;
 
 import coffer.node.peer.Member;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The part of a {@link NodeStatus} that only a node of a cluster has.
  *
  * @param faults the links from this node that did not work when it last tried them
  * @param stopping whether it is draining its clients before it stops
+ * @param settings absent while it starts
  */
-public record PeerView(List<LinkFault> faults, boolean stopping) {
+public record PeerView(List<LinkFault> faults, boolean stopping, @Nullable SettingDigests settings) {
   /** The ports that a quorum or a write needs. Requests do without that of the actor cluster. */
   public enum Port {
     CALLS,

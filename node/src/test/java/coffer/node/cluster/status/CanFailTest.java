@@ -227,7 +227,7 @@ final class CanFailTest {
   }
 
   private void view(String node, List<LinkFault> faults, boolean stopping) {
-    cluster.node(node).peerView = Optional.of(new PeerView(faults, stopping));
+    cluster.node(node).peerView = Optional.of(new PeerView(faults, stopping, null));
   }
 
   @Test

@@ -1,0 +1,47 @@
+package coffer.node.start;
+
+import coffer.kms.rootkey.RootKey;
+import coffer.node.cluster.status.SettingDigests;
+import coffer.node.config.EndpointSettings;
+import coffer.node.config.NodeSettings;
+import coffer.node.config.SharedSettings;
+import coffer.store.identity.ConfiguredIdentities.Credentials;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The digests of this node's settings. They are computed again when the root credentials or the
+ * root key that all nodes have are rotated, which needs no restart. Thread-safe.
+ */
+final class OwnSettingDigests {
+  private final NodeSettings settings;
+  private final EndpointSettings endpoint;
+  private byte[] key;
+  private @Nullable Computed last;
+
+  private record Computed(Credentials root, SettingDigests digests) {}
+
+  OwnSettingDigests(NodeSettings settings, EndpointSettings endpoint, RootKey rootKey) {
+    this.settings = settings;
+    this.endpoint = endpoint;
+    synchronized (this) {
+      rootKey.onShared(this::rotate);
+      key = derive(rootKey.shared());
+    }
+  }
+
+  private static byte[] derive(RootKey shared) {
+    return shared.derive("coffer/settings/v1", RootKey.BYTES);
+  }
+
+  private synchronized void rotate(RootKey shared) {
+    key = derive(shared);
+    last = null;
+  }
+
+  synchronized SettingDigests with(Credentials root) {
+    if (last == null || !last.root().equals(root)) {
+      last = new Computed(root, SettingDigests.of(SharedSettings.of(settings, endpoint, root), key));
+    }
+    return last.digests();
+  }
+}
