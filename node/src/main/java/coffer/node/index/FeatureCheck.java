@@ -77,6 +77,9 @@ public final class FeatureCheck implements PeerHandler {
   /** Cancelled decommissions, after which a leader of an earlier release would remove the node. */
   static final String STAYING = "staying";
 
+  /** Zones that are being removed, in which an earlier leader would still create buckets. */
+  public static final String ZONE_REMOVAL = "zone-removal";
+
   /**
    * Groups with five voters, which a leader of release 0.3.0 would reduce to three. It has no
    * level: the nodes of a group are asked.
@@ -91,6 +94,7 @@ public final class FeatureCheck implements PeerHandler {
           Map.entry(BUCKET_DOCUMENTS, FeatureLevel.DOCUMENTS),
           Map.entry(ACCESS_POINTS, FeatureLevel.DOCUMENTS),
           Map.entry(BLOB_FILES, FeatureLevel.DOCUMENTS),
+          Map.entry(ZONE_REMOVAL, FeatureLevel.REVOCATION),
           Map.entry(QUOTAS, FeatureLevel.PARTITIONS),
           Map.entry(ACCOUNTS, FeatureLevel.PARTITIONS),
           Map.entry(IMPORTED_KEYS, FeatureLevel.PARTITIONS),

@@ -445,6 +445,14 @@ public final class IndexNode implements AutoCloseable {
     return require(FeatureCheck.STAYING).thenCompose(_ -> changeMember(new IndexCall.Stay(nodeId)));
   }
 
+  /** See {@link IndexCall.CloseZone}; false if it has a bucket. Fails below feature level 5. */
+  public CompletionStage<Boolean> closeZone(String zone, boolean closed) {
+    var call = new IndexCall.CloseZone(closed);
+    return require(FeatureCheck.ZONE_REMOVAL)
+        .thenCompose(_ -> calls.call(BucketGroups.ofZone(zone), call, IndexReply.Flag.class))
+        .thenApply(IndexReply.Flag::value);
+  }
+
   /** Removes the row of a leaving node; false when there is no such node, or it is not leaving. */
   public CompletionStage<Boolean> removeLeaving(String nodeId) {
     return changeMember(new IndexCall.Remove(nodeId, Optional.of(true)));

@@ -96,11 +96,11 @@ public record DecommissionRoutes(
 
   private Outcome start(Member node) {
     var id = node.nodeId();
-    requireOthersInZone(node, index.view().all());
     var reason = objection.apply(id);
     if (reason.isPresent()) {
       throw AdminException.conflict(reason.get());
     }
+    zone().beforeStart(node);
     if (!isDone(index.leave(id))) {
       throw gone(id);
     }
@@ -108,18 +108,8 @@ public record DecommissionRoutes(
     return new Outcome(id, Member.State.LEAVING.name());
   }
 
-  /** The index of a zone's directory buckets is on nodes of that zone only. */
-  static void requireOthersInZone(Member leaving, List<Member> members) {
-    if (members.stream()
-        .noneMatch(
-            other ->
-                !other.nodeId().equals(leaving.nodeId())
-                    && other.state() != Member.State.LEAVING
-                    && other.zone().equals(leaving.zone()))) {
-      throw AdminException.conflict(
-          "%s is the only node of zone %s, and has its directory buckets: first join another node there"
-              .formatted(leaving.nodeId(), leaving.zone()));
-    }
+  private ZoneRemoval zone() {
+    return new ZoneRemoval(index, status);
   }
 
   private Progress progress(Member node) {
@@ -144,7 +134,9 @@ public record DecommissionRoutes(
   private Outcome finish(Member node, boolean acceptLoss) {
     var id = node.nodeId();
     requireReady(progress(node), id, acceptLoss);
+    zone().beforeFinish(node, acceptLoss);
     if (!index.removeLeaving(id).toCompletableFuture().join()) {
+      zone().reopenIfKept(node.zone());
       throw notLeaving(node);
     }
     LOG.info("an operator has removed node {}", StatusPage.place(node));
@@ -178,6 +170,8 @@ public record DecommissionRoutes(
   private Outcome cancel(Member node) {
     var id = node.nodeId();
     if (!isLeaving(node)) {
+      // A start or a cancellation that was interrupted may have left the zone closed.
+      zone().reopenIfKept(node.zone());
       throw notLeaving(node);
     }
     // It would get slots again, and new objects would lack their pieces there.
@@ -189,6 +183,7 @@ public record DecommissionRoutes(
     if (!isDone(index.stay(id))) {
       throw gone(id);
     }
+    zone().reopenIfKept(node.zone());
     LOG.info("an operator has cancelled the decommission of node {}", StatusPage.place(node));
     return new Outcome(id, Member.State.ACTIVE.name());
   }

@@ -59,10 +59,9 @@ record Draft(List<Member> members, StoredLayouts rows, Map<String, NodeCapacity>
         members.stream()
             .map(node -> Placement.same(node, gone) ? node.in(Member.State.LEAVING) : node)
             .toList();
-    if (new Scope.Zone(gone.zone())
-        .among(next).stream().noneMatch(node -> node.state() == Member.State.ACTIVE)) {
+    if (next.stream().noneMatch(node -> node.state() == Member.State.ACTIVE)) {
       throw new Refusal(
-          "zone " + gone.zone() + " would have no node left for its directory buckets");
+          "the cluster would have no node left");
     }
     return new Draft(next, rows, answers);
   }

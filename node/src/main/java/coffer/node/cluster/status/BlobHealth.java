@@ -40,6 +40,10 @@ final class BlobHealth {
   BlobHealth(Reports reports) {
     this.reports = reports;
     for (var scope : reports.scopes()) {
+      if (scope.isEnding(reports.members()) && reports.silent(scope)) {
+        // Nobody can count these blobs, and the removal of their zone must not wait for that.
+        continue;
+      }
       if (reports.onlyJoinersAnswer()) {
         uncounted.add(scope);
       } else if (!CensusDuties.whole(scope, reports)) {

@@ -3,6 +3,7 @@ package coffer.node.cluster.status;
 import coffer.node.runtime.Count;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +59,12 @@ public record LayoutStatus(
 
   /** Whether a node has a slot in any layout. */
   public boolean places(String nodeId) {
-    return scopes.stream().anyMatch(scope -> scope.nodes().contains(nodeId));
+    return places(nodeId, _ -> true);
+  }
+
+  /** The same for the layouts of the scopes whose ids match. */
+  public boolean places(String nodeId, Predicate<String> among) {
+    return scopes.stream().anyMatch(scope -> among.test(scope.scope()) && scope.nodes().contains(nodeId));
   }
 
   /**

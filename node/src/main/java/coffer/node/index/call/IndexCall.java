@@ -242,6 +242,13 @@ public sealed interface IndexCall {
   record Stay(String nodeId) implements Write {}
 
   /**
+   * Makes a zone's group refuse new buckets, unless it has one. Earlier versions refuse it.
+   *
+   * @param closed false to accept them again
+   */
+  record CloseZone(boolean closed) implements Write {}
+
+  /**
    * Removes the node for good.
    *
    * @param ifLeaving whether any other node stays; absent from, and ignored by, earlier versions

@@ -33,10 +33,33 @@ final class BucketDecisions {
   }
 
   static Decision<Optional<Bucket>> create(IndexView view, Bucket bucket) {
+    requireOpenZone(view);
     var present = find(view, bucket.name());
     return present.isPresent()
         ? Decision.unchanged(present)
         : new Decision<>(store(bucket), Optional.empty());
+  }
+
+  /** False if the zone cannot be closed, since it has a bucket. */
+  static Decision<Boolean> closeZone(IndexView view, boolean closed) {
+    if (closed && anyUnder(view, RowKeys.kind(RowKeys.BUCKET))) {
+      return Decision.unchanged(false);
+    }
+    var key = RowKeys.closedZone();
+    if (closed == view.get(key).isPresent()) {
+      return Decision.unchanged(true);
+    }
+    return new Decision<>(
+        closed ? new RowChanges().put(key, new byte[] {1}) : new RowChanges().delete(key), true);
+  }
+
+  static void requireOpenZone(IndexView view) {
+    if (view.get(RowKeys.closedZone()).isPresent()) {
+      throw new StoreException(
+          Failure.INVALID_REQUEST,
+          "The zone is being removed, and takes no new buckets until an operator runs coffer"
+              + " decommission cancel.");
+    }
   }
 
   static Decision<Optional<Bucket>> replace(IndexView view, Bucket changed) {

@@ -107,6 +107,8 @@ public final class CallDecisions {
           LayoutDecisions.store(view, call).map(IndexReply.Flag::new);
       case IndexCall.Leave(var nodeId) ->
           MemberDecisions.leave(view, nodeId).map(IndexReply.Flag::new);
+      case IndexCall.CloseZone(var closed) ->
+          BucketDecisions.closeZone(view, closed).map(IndexReply.Flag::new);
       case IndexCall.Stay(var nodeId) ->
           MemberDecisions.stay(view, nodeId).map(IndexReply.Flag::new);
       case IndexCall.Remove(var nodeId, var ifLeaving) ->

@@ -24,6 +24,7 @@ public final class RestoreDecision {
     if (isOfObjects(encoded)) {
       return ObjectRestoreDecision.restore(view, RestoredObjects.decode(encoded));
     }
+    BucketDecisions.requireOpenZone(view);
     var changes = new RowChanges();
     RowChanges.decode(encoded)
         .rows()

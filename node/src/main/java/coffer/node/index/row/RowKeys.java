@@ -27,6 +27,7 @@ import java.util.HexFormat;
  * 0b | node id                        member of the cluster
  * 0c | zone                           node that founds the zone's group
  * 0c | / | scope                      layout; without a scope, what layouts are planned from
+ * 0c | !closed                        in a zone's group: that it takes no new buckets
  * 0d | u64 ms | 16 random bytes       calls that one entry carried out
  * 0e | bucket id | key, escaped | 00 00 | u64   older version or delete marker, the newest first
  * 0f | bucket id | key                which of these is the version null
@@ -266,6 +267,11 @@ public final class RowKeys {
   /** The key of a member's row. */
   public static byte[] member(String nodeId) {
     return join(kind(MEMBER), utf8(nodeId));
+  }
+
+  /** The key of the row that closes a zone to new buckets. No zone can have this name. */
+  public static byte[] closedZone() {
+    return founder("!closed");
   }
 
   /** The key of the row with the founder of a zone's group. */

@@ -60,4 +60,10 @@ public sealed interface Scope {
   default List<Member> among(List<Member> members) {
     return members.stream().filter(this::contains).toList();
   }
+
+  /** Whether this is a zone whose last node is leaving. */
+  default boolean isEnding(List<Member> members) {
+    var nodes = among(members);
+    return this instanceof Zone && nodes.size() == 1 && nodes.getFirst().state() == Member.State.LEAVING;
+  }
 }

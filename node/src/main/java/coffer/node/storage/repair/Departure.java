@@ -11,6 +11,7 @@ import coffer.node.peer.placement.Scope;
 import coffer.node.storage.rebuild.Rebuilder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -80,7 +81,9 @@ final class Departure {
 
   /** The layouts follow a moment after the node has begun to leave. */
   private static boolean hasSlots(Share share) {
-    return share.map().layouts().values().stream()
+    return share.map().layouts().entrySet().stream()
+        .filter(layout -> !layout.getKey().isEnding(share.map().members()))
+        .map(Map.Entry::getValue)
         .flatMap(
             layout ->
                 Stream.concat(

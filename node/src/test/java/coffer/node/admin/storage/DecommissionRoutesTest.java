@@ -20,18 +20,15 @@ import org.junit.jupiter.api.Test;
 
 class DecommissionRoutesTest {
   @Test
-  void lastNodeOfZoneCannotLeave() {
-    var members = List.of(member("a", "zone1-az1"), member("b", "zone1-az1"), member("c", "zone2"));
-    assertDoesNotThrow(() -> DecommissionRoutes.requireOthersInZone(members.get(0), members));
-    var refused =
-        assertThrows(
-            AdminException.class,
-            () -> DecommissionRoutes.requireOthersInZone(members.get(2), members));
-    assertTrue(String.valueOf(refused.getMessage()).contains("only node of zone zone2"));
-    var leaving = List.of(members.get(0).in(Member.State.LEAVING), members.get(1));
-    assertThrows(
-        AdminException.class,
-        () -> DecommissionRoutes.requireOthersInZone(members.get(1), leaving));
+  void lastNodeOfAZoneLeavesAfterTheOthersAndThatOfTheClusterNever() {
+    var first = member("a", "zone1-az1").in(Member.State.LEAVING);
+    var second = member("b", "zone1-az1");
+    var alone = member("c", "zone2");
+    var members = List.of(first, second, alone);
+    assertDoesNotThrow(() -> ZoneRemoval.requireOrderly(first, members));
+    assertDoesNotThrow(() -> ZoneRemoval.requireOrderly(alone, members));
+    assertThrows(AdminException.class, () -> ZoneRemoval.requireOrderly(second, members));
+    assertThrows(AdminException.class, () -> ZoneRemoval.requireOrderly(alone, List.of(first, alone)));
   }
 
   @Test

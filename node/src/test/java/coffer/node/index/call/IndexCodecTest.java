@@ -180,6 +180,7 @@ final class IndexCodecTest {
                 new IndexCall.LayoutWrite("zone/a", Optional.empty()))),
         new IndexCall.Leave("n1"),
         new IndexCall.Stay("n1"),
+        new IndexCall.CloseZone(true),
         new IndexCall.Remove("n1", Optional.of(true)),
         new IndexCall.Restore(new byte[] {1, 2}),
         new IndexCall.FindBucket("general"),

@@ -36,6 +36,7 @@ final class WireNamesTest {
       Buckets(buckets)
       CheckRoom(bucket, bytes)
       Checksum(algorithm, type, value)
+      CloseZone(closed)
       Collected(runIds)
       Complete(bucket, upload, parts, checksum, size, condition, consecutive)
       CompleteUpload(complete, opaqueEtag, now)

@@ -8,8 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.kms.ring.KeyRing.Write;
 import coffer.node.index.record.Samples;
+import coffer.node.index.row.BucketCodec;
+import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.object.WriteCondition;
 import java.util.List;
@@ -19,6 +22,18 @@ import org.junit.jupiter.api.Test;
 final class BucketDecisionsTest {
   private final MapView view = new MapView();
   private final Bucket bucket = Samples.bucket("b", 1);
+
+  @Test
+  void ofClosingAZoneAndCreatingABucketOnlyTheFirstSucceeds() {
+    assertTrue(view.apply(BucketDecisions.closeZone(view, true)));
+    assertThrows(StoreException.class, () -> BucketDecisions.create(view, bucket));
+    var saved = new RowChanges().put(RowKeys.bucket(bucket.name()), BucketCodec.encode(bucket));
+    assertThrows(StoreException.class, () -> RestoreDecision.restore(view, saved.encode()));
+
+    assertTrue(view.apply(BucketDecisions.closeZone(view, false)));
+    assertEquals(Optional.empty(), view.apply(BucketDecisions.create(view, bucket)));
+    assertFalse(view.apply(BucketDecisions.closeZone(view, true)));
+  }
 
   @Test
   void bucketNamesAreUnique() {
