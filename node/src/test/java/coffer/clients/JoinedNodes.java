@@ -55,6 +55,12 @@ final class JoinedNodes implements AutoCloseable {
         List.of(zones), zone -> added(StartedServer.embedded(options(zone, invitation))));
   }
 
+  /** A node that joins with its own folder and options. */
+  StartedServer joinIn(Path data, String zone, String... more) throws Exception {
+    var own = Stream.concat(Stream.of(invitation()), Stream.of(more)).toArray(String[]::new);
+    return added(StartedServer.embeddedIn(data, options(zone, own)));
+  }
+
   StartedServer joinProcess() throws Exception {
     return added(StartedServer.start(options(ZONE, invitation())));
   }

@@ -207,11 +207,13 @@ final class MembershipIT {
     third.loseDataFolder();
     assertRefusedJoinsChangeNothing();
     second.loseDataFolder();
+    // Its old data folder turns up, so it has no shard to rebuild.
+    Files.move(second.home.resolve("lost/chunks"), Files.createDirectory(second.data()).resolve("chunks"));
     BlobDamage.flip(BlobDamage.files(third.home.resolve("disk2")).getFirst(), 500_000);
     var said = Coffer.run("recover", "--data", first.data().toString(), "--wait", "1s", "--yes");
     assertTrue(said.endsWith("exit 0"), said);
     together(second::join, third::join);
-    awaitRebuilt(second, ofSecond, 1);
+    awaitRebuilt(second, ofSecond, 0);
     awaitRebuilt(third, ofThird, 2);
     assertServes(first);
   }

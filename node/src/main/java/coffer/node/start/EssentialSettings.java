@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 record EssentialSettings(Map<String, String> values) implements PeerHandler {
   static final String PATH = "/settings";
 
+  private static final int NO_HANDLER = 503;
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final EssentialSettings OF_EARLIER_RELEASE = new EssentialSettings(Map.of());
 
@@ -64,7 +65,7 @@ record EssentialSettings(Map<String, String> values) implements PeerHandler {
     return calls
         .call(member, PATH, new byte[0], TIMEOUT)
         .thenApply(answer -> Optional.of(StatusPage.parse(answer, EssentialSettings.class)))
-        .exceptionally(failure -> Optional.of(OF_EARLIER_RELEASE).filter(_ -> PeerException.hasStatus(failure, 404)))
+        .exceptionally(failure -> Optional.of(OF_EARLIER_RELEASE).filter(_ -> PeerException.hasStatus(failure, NO_HANDLER)))
         .toCompletableFuture();
   }
 }

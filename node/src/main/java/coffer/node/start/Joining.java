@@ -8,20 +8,23 @@ import coffer.node.config.DataFolder;
 import coffer.node.config.JoiningFolder;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
+import coffer.node.folder.part.Part;
+import coffer.node.folder.part.StoreParts;
 import coffer.node.peer.Member;
 import coffer.node.peer.SuccessorIds;
 import coffer.node.storage.drive.Adoption;
 import coffer.node.storage.drive.DriveException;
+import coffer.node.storage.drive.DriveIdentity;
 import coffer.node.storage.repair.AdoptedPieces;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The steps by which a node becomes a member, perhaps with the drives of one that has lost its data
- * folder. All checks come before the announcement, and the drives change hands after it.
+ * The steps by which a node becomes a member, perhaps with the drives or the chunk store of one that is lost or fenced. All checks come before the announcement, and the drives change hands after it.
  */
 record Joining(NodeSettings settings, DataFolder folder, Fence fence, PeerEndpoint peering) {
   private static final Logger LOG = LoggerFactory.getLogger(Joining.class);
@@ -35,7 +38,7 @@ record Joining(NodeSettings settings, DataFolder folder, Fence fence, PeerEndpoi
         settings.data(),
         settings.zone(),
         join.clusterId(),
-        () -> drives.owners().values().stream().findFirst());
+        () -> StoreParts.ownerOfChunks(settings.data(), join.clusterId()).or(() -> drives.owners().values().stream().findFirst()));
   }
 
   /**
@@ -56,6 +59,7 @@ record Joining(NodeSettings settings, DataFolder folder, Fence fence, PeerEndpoi
     }
     drives().owners().values().stream().filter(this::isRelated).forEach(predecessors::add);
 
+    formerOwnerOfChunks().ifPresent(predecessors::add);
     peering.announce();
     fence.add(predecessors);
   }
@@ -75,6 +79,7 @@ record Joining(NodeSettings settings, DataFolder folder, Fence fence, PeerEndpoi
 
   /** At every start, since the first may have crashed, or lacked a drive. */
   void adoptDrives() {
+    formerOwnerOfChunks().ifPresent(this::adoptChunks);
     var predecessors = fence.ids().stream().filter(this::isRelated).toList();
     if (!predecessors.isEmpty()) {
       drives()
@@ -95,6 +100,25 @@ record Joining(NodeSettings settings, DataFolder folder, Fence fence, PeerEndpoi
       LOG.info("adopted the drive {} of node {}", drive, owner);
     } catch (IOException | DriveException failed) {
       LOG.error("cannot adopt the drive {} at this start: {}", drive, Reason.of(failed));
+    }
+  }
+
+  /** Present until this node has opened the chunk store, and has written its own record there. */
+  private Optional<String> formerOwnerOfChunks() {
+    return StoreParts.ownerOfChunks(folder.path(), folder.clusterId()).filter(this::isRelated);
+  }
+
+  private void adoptChunks(String owner) {
+    var chunks = Part.CHUNKS.in(folder.path());
+    try {
+      AdoptedPieces.expect(folder.path());
+      // Only a node that has had several drives has marked its chunk store as one of them.
+      if (DriveIdentity.in(chunks).isPresent()) {
+        Adoption.transfer(chunks, folder.nodeId());
+      }
+      LOG.info("adopted the chunk store of node {}", owner);
+    } catch (IOException | DriveException failed) {
+      throw new StartException("cannot adopt " + chunks + ": " + Reason.of(failed));
     }
   }
 

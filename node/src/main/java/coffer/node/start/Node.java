@@ -191,7 +191,9 @@ public final class Node implements AutoCloseable {
     earlier.ifPresent(this::requireStore);
     settings.clients().certificate().ifPresent(certificate -> certificate.open(clock.instant()));
     var joining = settings.cluster().flatMap(ClusterSettings::join);
-    StoreParts.requireStoreOrNew(settings.data(), settings.store().filter(id -> joining.isEmpty()));
+    if (joining.flatMap(join -> StoreParts.ownerOfLoneChunks(settings.data(), join.clusterId())).isEmpty()) {
+StoreParts.requireStoreOrNew(settings.data(), settings.store().filter(id -> joining.isEmpty()));
+}
     joining.ifPresent(join -> Joining.chooseId(settings, join));
     var folder =
         DataFolder.open(

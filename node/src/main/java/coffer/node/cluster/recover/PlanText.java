@@ -56,10 +56,10 @@ final class PlanText {
         "  objects with no copy or too few shards on the survivors; coffer check lists them"
             + " afterwards");
     lines.add(
-        "Copies and shards on the other drives of a lost node return when a new node joins with"
-            + " them.");
+        "Copies and shards of a lost node return when a new node joins with its other drives, or"
+ + " with the folder chunks of its data folder.");
     lines.add(
-        "A fenced node never serves its data again. If the lost nodes can be started, do that");
+        "A fenced node never serves its index again. If the lost nodes can be started, do that");
     lines.add("instead. If they are still running and only unreachable, stop them first.");
     return lines;
   }

@@ -4,6 +4,7 @@ import coffer.kms.durable.DurableFile;
 import coffer.kms.rootkey.RootKeys;
 import coffer.node.config.DataFolder;
 import coffer.node.config.MirrorPaths;
+import coffer.node.peer.SuccessorIds;
 import coffer.node.storage.drive.KnownDrives;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,7 +53,7 @@ final class PartFiles {
       boolean damaged = record.isEmpty() && Files.exists(in.resolve(PartRecord.FILE));
       found.add(new Survey.Found(part, lacks, record, damaged));
     }
-    return new Survey(folder.clusterId(), folder.nodeId(), found, mirrored || served(data));
+    return new Survey(folder.clusterId(), folder.nodeId(), found, mirrored || served(folder));
   }
 
   private static Optional<String> lackingKeys(DataFolder folder, boolean keyElsewhere) {
@@ -79,11 +80,14 @@ final class PartFiles {
         .map(file -> "file " + file);
   }
 
-  /** Each of these is made only after log and index were opened. */
-  private static boolean served(Path data) {
-    return Stream.of("audit.log", "audit-head", "chunks/blobs")
-        .map(data::resolve)
-        .anyMatch(Files::exists);
+  /** Each of these is made only after log and index were opened; but blobs may be a predecessor's. */
+  private static boolean served(DataFolder folder) throws IOException {
+    var data = folder.path();
+    return Stream.of("audit.log", "audit-head").map(data::resolve).anyMatch(Files::exists)
+        || (Files.exists(data.resolve("chunks/blobs"))
+            && PartRecord.in(Part.CHUNKS.in(data))
+                .filter(record -> SuccessorIds.related(folder.nodeId(), record.owner().node()))
+                .isEmpty());
   }
 
   /** Whether a folder exists and has content. */

@@ -89,6 +89,32 @@ public final class StoreParts {
     }
   }
 
+  /**
+   * The node of this store that last wrote the chunk store, if the folder has neither a log nor an
+   * index. A node that joins with such a folder succeeds that one. Writes nothing.
+   */
+  public static Optional<String> ownerOfLoneChunks(Path data, String store) {
+    try {
+      return PartFiles.hasContent(Part.LOG.in(data)) || PartFiles.hasContent(Part.INDEX.in(data))
+          ? Optional.empty()
+          : ownerOfChunks(data, store);
+    } catch (IOException failed) {
+      throw unreadable(data, failed);
+    }
+  }
+
+  /** The node of this store that last wrote the chunk store. Writes nothing. */
+  public static Optional<String> ownerOfChunks(Path data, String store) {
+    try {
+      return PartRecord.in(Part.CHUNKS.in(data))
+          .map(PartRecord::owner)
+          .filter(owner -> owner.store().equals(store))
+          .map(Owner::node);
+    } catch (IOException failed) {
+      throw unreadable(data, failed);
+    }
+  }
+
   /** Deletes the records of a folder whose parts are about to be replaced by another's. */
   public static void forget(Path data) throws IOException {
     for (var part : Part.values()) {

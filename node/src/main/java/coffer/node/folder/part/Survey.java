@@ -1,5 +1,6 @@
 package coffer.node.folder.part;
 
+import coffer.node.peer.SuccessorIds;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
@@ -55,7 +56,7 @@ record Survey(String store, String node, List<Found> found, boolean served) {
   private Optional<Flaw> flaw(Found found) {
     var part = found.part;
     var foreign = found.record.filter(record -> !isOwn(record)).map(PartRecord::owner);
-    if (foreign.isPresent()) {
+    if (foreign.isPresent() && !isInherited(part, foreign.get())) {
       return Optional.of(new Flaw.Foreign(part, foreign.get().store(), foreign.get().node()));
     }
     if (found.lacks.isPresent() && required().contains(part)) {
@@ -72,6 +73,14 @@ record Survey(String store, String node, List<Found> found, boolean served) {
     return round.reaches(newest)
         ? Optional.empty()
         : Optional.of(new Flaw.Older(part, round.millis(), newest.millis()));
+  }
+
+  /** A node that has never had a chunk store may take over that of its predecessor. */
+  private boolean isInherited(Part part, PartRecord.Owner owner) {
+    return part == Part.CHUNKS
+        && !recorded().contains(part)
+        && owner.store().equals(store)
+        && SuccessorIds.related(node, owner.node());
   }
 
   /** A key service has no chunks; {@link StoreParts#mayLackChunks} covers them without records. */
