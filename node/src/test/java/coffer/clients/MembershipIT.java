@@ -208,7 +208,8 @@ final class MembershipIT {
     assertRefusedJoinsChangeNothing();
     second.loseDataFolder();
     // Its old data folder turns up, so it has no shard to rebuild.
-    Files.move(second.home.resolve("lost/chunks"), Files.createDirectory(second.data()).resolve("chunks"));
+    Files.move(
+        second.home.resolve("lost/chunks"), Files.createDirectory(second.data()).resolve("chunks"));
     BlobDamage.flip(BlobDamage.files(third.home.resolve("disk2")).getFirst(), 500_000);
     var said = Coffer.run("recover", "--data", first.data().toString(), "--wait", "1s", "--yes");
     assertTrue(said.endsWith("exit 0"), said);

@@ -147,7 +147,8 @@ final class ClientServices {
             rootCredentials,
             lockedObjectKeys);
     var digests = new OwnSettingDigests(settings, endpoint, rootKey);
-    health.watchSettings(() -> digests.with(keys.generatedRootCredentials().orElse(rootCredentials)));
+    health.watchSettings(
+        () -> digests.with(keys.generatedRootCredentials().orElse(rootCredentials)));
     keys.dependencies().metrics().timeWith(pacing.clients());
     PaceMetrics.register(keys.dependencies().metrics(), health, pacing);
     BacklogMetrics.register(keys.dependencies().metrics(), events::backlogs);

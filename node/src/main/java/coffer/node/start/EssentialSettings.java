@@ -61,11 +61,15 @@ record EssentialSettings(Map<String, String> values) implements PeerHandler {
         });
   }
 
-  private static CompletableFuture<Optional<EssentialSettings>> ask(Member member, PeerCalls calls) {
+  private static CompletableFuture<Optional<EssentialSettings>> ask(
+      Member member, PeerCalls calls) {
     return calls
         .call(member, PATH, new byte[0], TIMEOUT)
         .thenApply(answer -> Optional.of(StatusPage.parse(answer, EssentialSettings.class)))
-        .exceptionally(failure -> Optional.of(OF_EARLIER_RELEASE).filter(_ -> PeerException.hasStatus(failure, NO_HANDLER)))
+        .exceptionally(
+            failure ->
+                Optional.of(OF_EARLIER_RELEASE)
+                    .filter(_ -> PeerException.hasStatus(failure, NO_HANDLER)))
         .toCompletableFuture();
   }
 }

@@ -24,7 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The steps by which a node becomes a member, perhaps with the drives or the chunk store of one that is lost or fenced. All checks come before the announcement, and the drives change hands after it.
+ * The steps by which a node becomes a member, perhaps with the drives or the chunk store of one
+ * that is lost or fenced. All checks come before the announcement, and the drives change hands
+ * after it.
  */
 record Joining(NodeSettings settings, DataFolder folder, Fence fence, PeerEndpoint peering) {
   private static final Logger LOG = LoggerFactory.getLogger(Joining.class);
@@ -38,7 +40,9 @@ record Joining(NodeSettings settings, DataFolder folder, Fence fence, PeerEndpoi
         settings.data(),
         settings.zone(),
         join.clusterId(),
-        () -> StoreParts.ownerOfChunks(settings.data(), join.clusterId()).or(() -> drives.owners().values().stream().findFirst()));
+        () ->
+            StoreParts.ownerOfChunks(settings.data(), join.clusterId())
+                .or(() -> drives.owners().values().stream().findFirst()));
   }
 
   /**

@@ -191,9 +191,12 @@ public final class Node implements AutoCloseable {
     earlier.ifPresent(this::requireStore);
     settings.clients().certificate().ifPresent(certificate -> certificate.open(clock.instant()));
     var joining = settings.cluster().flatMap(ClusterSettings::join);
-    if (joining.flatMap(join -> StoreParts.ownerOfLoneChunks(settings.data(), join.clusterId())).isEmpty()) {
-StoreParts.requireStoreOrNew(settings.data(), settings.store().filter(id -> joining.isEmpty()));
-}
+    if (joining
+        .flatMap(join -> StoreParts.ownerOfLoneChunks(settings.data(), join.clusterId()))
+        .isEmpty()) {
+      StoreParts.requireStoreOrNew(
+          settings.data(), settings.store().filter(id -> joining.isEmpty()));
+    }
     joining.ifPresent(join -> Joining.chooseId(settings, join));
     var folder =
         DataFolder.open(
@@ -282,7 +285,8 @@ StoreParts.requireStoreOrNew(settings.data(), settings.store().filter(id -> join
     base.others().ifPresent(others -> stopWith("leadership", others::transferLeadership));
     stopWith("drain delay", drain::begin);
     stopWith("readiness", () -> ready = false);
-    base.others().ifPresent(others -> stopWith("notice of the stop", others.health()::announceStop));
+    base.others()
+        .ifPresent(others -> stopWith("notice of the stop", others.health()::announceStop));
     ready = true;
     // Started late, since both cores are busy until then.
     if (settings.s3()) {

@@ -40,7 +40,8 @@ final class OwnSettingDigests {
 
   synchronized SettingDigests with(Credentials root) {
     if (last == null || !last.root().equals(root)) {
-      last = new Computed(root, SettingDigests.of(SharedSettings.of(settings, endpoint, root), key));
+      last =
+          new Computed(root, SettingDigests.of(SharedSettings.of(settings, endpoint, root), key));
     }
     return last.digests();
   }

@@ -115,7 +115,7 @@ final class SharedSettingsTest {
   }
 
   private Map<String, String> values(String text, Credentials root) throws IOException {
-    var file = Files.writeString(folder.resolve("coffer.conf"), text);
+    var file = Files.writeString(folder.resolve("coffer.conf"), "host = localhost\n" + text);
     var options = NodeOptions.ofFolder(folder.resolve("data").toString(), file.toString());
     var configuration = NodeConfiguration.of(options, Map.of());
     return SharedSettings.of(configuration.settings(), configuration.endpoint(), root);

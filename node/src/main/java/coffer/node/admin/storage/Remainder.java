@@ -29,10 +29,12 @@ record Remainder(boolean unplanned, long left, long lost, long stranded) {
     // The group and the layout of a zone end with its last node, and so need not move.
     boolean last =
         status.nodes().stream().filter(node -> node.zone().equals(leaving.zone())).count() == 1;
-    Predicate<String> outlives = scope -> !last || !scope.equals(new Scope.Zone(leaving.zone()).id());
+    Predicate<String> outlives =
+        scope -> !last || !scope.equals(new Scope.Zone(leaving.zone()).id());
     var layout = Optional.ofNullable(status.layout()).filter(known -> !known.scopes().isEmpty());
     boolean unplanned =
-        layout.isPresent() && (!leaving.state().equals("LEAVING") || layout.get().places(nodeId, outlives));
+        layout.isPresent()
+            && (!leaving.state().equals("LEAVING") || layout.get().places(nodeId, outlives));
     // Only a node that answers with all its drives can vouch that what it holds is elsewhere.
     boolean vouches =
         leaving.alive() && leaving.drives().stream().noneMatch(DriveReport::outOfService);
@@ -51,7 +53,10 @@ record Remainder(boolean unplanned, long left, long lost, long stranded) {
         status.nodes().stream().anyMatch(ClusterStatus.Node::slow)
             || status.conditions().stream()
                 .anyMatch(condition -> condition.name().equals(ConditionKind.BLOBS_UNKNOWN.name()));
-    long voting = status.groups().stream().filter(group -> outlives.test(group.name()) && group.voters().contains(nodeId)).count();
+    long voting =
+        status.groups().stream()
+            .filter(group -> outlives.test(group.name()) && group.voters().contains(nodeId))
+            .count();
     return new Remainder(
         unplanned,
         voting + Math.max(lacking + unmoved, unknown || unplanned ? 1 : 0),

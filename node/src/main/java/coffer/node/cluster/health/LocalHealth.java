@@ -107,7 +107,11 @@ final class LocalHealth implements AutoCloseable {
 
   /** See {@link ClusterStatusSource#own}. */
   NodeStatus report(
-      Findings found, Copies copies, @Nullable Integer zoneMembers, Set<String> unheard, @Nullable PeerView peerView) {
+      Findings found,
+      Copies copies,
+      @Nullable Integer zoneMembers,
+      Set<String> unheard,
+      @Nullable PeerView peerView) {
     return source.own(found, copies, background(), zoneMembers, unheard, overload.get(), peerView);
   }
 

@@ -35,8 +35,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * The survey of a cluster. Each node looks after its own copies; once one of them lacks any or is
@@ -114,7 +114,10 @@ final class PeerSurvey implements Survey {
         local.repair(leaving ? unmoved : 0),
         peers.zoneMembers().getAsInt(),
         reachability.unheard(),
-        new PeerView(links.faults(failingLinks(), reachability::isHeardByAny), stopping, settings.map(Supplier::get).orElse(null)));
+        new PeerView(
+            links.faults(failingLinks(), reachability::isHeardByAny),
+            stopping,
+            settings.map(Supplier::get).orElse(null)));
   }
 
   /** All nodes call each other every second, so these calls test the first port of each. */
@@ -249,7 +252,8 @@ final class PeerSurvey implements Survey {
   @Override
   public CompletionStage<Reports> ask(boolean waits) {
     // Reports that are old count as slow.
-    return CompletableFuture.allOf(reachability.askAll(), probes.refresh().thenCompose(_ -> own.fresh()))
+    return CompletableFuture.allOf(
+            reachability.askAll(), probes.refresh().thenCompose(_ -> own.fresh()))
         .completeOnTimeout(null, waits ? Reachability.WAIT.toMillis() : 0, TimeUnit.MILLISECONDS)
         .thenApply(_ -> lastReports());
   }

@@ -60,8 +60,7 @@ record Draft(List<Member> members, StoredLayouts rows, Map<String, NodeCapacity>
             .map(node -> Placement.same(node, gone) ? node.in(Member.State.LEAVING) : node)
             .toList();
     if (next.stream().noneMatch(node -> node.state() == Member.State.ACTIVE)) {
-      throw new Refusal(
-          "the cluster would have no node left");
+      throw new Refusal("the cluster would have no node left");
     }
     return new Draft(next, rows, answers);
   }

@@ -57,7 +57,7 @@ final class PlanText {
             + " afterwards");
     lines.add(
         "Copies and shards of a lost node return when a new node joins with its other drives, or"
- + " with the folder chunks of its data folder.");
+            + " with the folder chunks of its data folder.");
     lines.add(
         "A fenced node never serves its index again. If the lost nodes can be started, do that");
     lines.add("instead. If they are still running and only unreachable, stop them first.");

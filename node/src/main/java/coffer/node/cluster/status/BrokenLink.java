@@ -28,7 +28,8 @@ record BrokenLink(Member from, Member to, PeerView.Port port, boolean lasting) {
     var clauses =
         in(reports).stream()
             .filter(BrokenLink::lasting)
-            .filter(link -> !reports.isSlow(link.from.nodeId()) && !reports.isSlow(link.to.nodeId()))
+            .filter(
+                link -> !reports.isSlow(link.from.nodeId()) && !reports.isSlow(link.to.nodeId()))
             .map(BrokenLink::text)
             .toList();
     return ConditionKind.LINKS_BROKEN.of(

@@ -39,7 +39,10 @@ public record CanFail(
    *     absent from earlier versions
    */
   public record Vital(
-      Map<String, String> zones, Map<String, String> nodes, Map<String, String> drives, Map<String, String> unreached) {
+      Map<String, String> zones,
+      Map<String, String> nodes,
+      Map<String, String> drives,
+      Map<String, String> unreached) {
     public Vital {
       unreached = unreached == null ? Map.of() : unreached;
     }

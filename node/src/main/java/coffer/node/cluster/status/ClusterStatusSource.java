@@ -73,7 +73,9 @@ public final class ClusterStatusSource {
         found,
         background,
         LevelStatus.of(index.level().levels()),
-        disks.stream().map(drive -> DriveReport.of(drive, crowding.getOrDefault(drive.id(), 1))).toList(),
+        disks.stream()
+            .map(drive -> DriveReport.of(drive, crowding.getOrDefault(drive.id(), 1)))
+            .toList(),
         unheard.stream().sorted().toList(),
         overload.orElse(null),
         peerView);

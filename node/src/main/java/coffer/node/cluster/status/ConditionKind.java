@@ -54,7 +54,8 @@ public enum ConditionKind {
       Severity.ERROR,
       "Bring the target back, or raise its limit. \"coffer target list\" shows its last error."),
   SETTINGS_CONFLICT(
-      Severity.ERROR, "Restart these nodes with the region and account that the cluster had before."),
+      Severity.ERROR,
+      "Restart these nodes with the region and account that the cluster had before."),
   NODES_DOWN(
       Severity.WARNING,
       "Start them, or restore their network connection. Remove a permanently lost node with"
@@ -181,7 +182,8 @@ public enum ConditionKind {
   LIFECYCLE_DAY_SHORTENED(
       Severity.INFO, "Remove the setting lifecycle.day, unless this store is for tests."),
   SETTINGS_DIFFER(
-      Severity.INFO, "Give all nodes the same values, and restart those that change, one at a time."),
+      Severity.INFO,
+      "Give all nodes the same values, and restart those that change, one at a time."),
   STRICT_MODE_MIXED(
       Severity.INFO, "Give all nodes the same setting strict, and restart those that change."),
   STRICT_MODE(

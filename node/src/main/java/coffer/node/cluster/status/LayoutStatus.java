@@ -64,7 +64,8 @@ public record LayoutStatus(
 
   /** The same for the layouts of the scopes whose ids match. */
   public boolean places(String nodeId, Predicate<String> among) {
-    return scopes.stream().anyMatch(scope -> among.test(scope.scope()) && scope.nodes().contains(nodeId));
+    return scopes.stream()
+        .anyMatch(scope -> among.test(scope.scope()) && scope.nodes().contains(nodeId));
   }
 
   /**

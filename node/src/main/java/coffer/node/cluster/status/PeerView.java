@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param stopping whether it is draining its clients before it stops
  * @param settings absent while it starts
  */
-public record PeerView(List<LinkFault> faults, boolean stopping, @Nullable SettingDigests settings) {
+public record PeerView(
+    List<LinkFault> faults, boolean stopping, @Nullable SettingDigests settings) {
   /** The ports that a quorum or a write needs. Requests do without that of the actor cluster. */
   public enum Port {
     CALLS,

@@ -135,7 +135,10 @@ public final class Reachability {
       unheard = ids(node -> node.presence.unheard());
       due = others.stream().filter(member -> isDue(watched(member))).toList();
     }
-    due.forEach(member -> { var _ = ask(member, ""); });
+    due.forEach(
+        member -> {
+          var _ = ask(member, "");
+        });
   }
 
   /** A voter forgets a leader that it does not hear from. */

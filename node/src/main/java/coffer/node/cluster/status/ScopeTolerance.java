@@ -140,7 +140,8 @@ final class ScopeTolerance {
       if (drive.inService() && pieces.getOrDefault(drive.disk(), 0) > spare) {
         vital
             .drives()
-            .putIfAbsent(CanFail.Vital.key(node.nodeId(), drive), UNREADABLE + ", since " + CROWDED);
+            .putIfAbsent(
+                CanFail.Vital.key(node.nodeId(), drive), UNREADABLE + ", since " + CROWDED);
       }
     }
   }
@@ -205,8 +206,8 @@ final class ScopeTolerance {
   }
 
   /**
-   * The margins assume that all nodes that answer stay, and reach each other. Where that is not
-   * so, they hold only for a stop that takes the fault away: that of one of the affected nodes.
+   * The margins assume that all nodes that answer stay, and reach each other. Where that is not so,
+   * they hold only for a stop that takes the fault away: that of one of the affected nodes.
    */
   private void needAllBut(List<Member> affected, String reason) {
     limits.add(new Limit(Tolerance.NONE, reason));
@@ -233,8 +234,7 @@ final class ScopeTolerance {
   /** To a node that is cut off, the nodes that carry the cluster seem to be down. */
   private void noteIfUnreached(Member silent) {
     var id = silent.nodeId();
-    boolean heard =
-        !reports.whose(other -> other.peerView() != null && other.hears(id)).isEmpty();
+    boolean heard = !reports.whose(other -> other.peerView() != null && other.hears(id)).isEmpty();
     boolean led =
         reports.groups().stream()
             .anyMatch(group -> group.name().equals(scope.id()) && !group.leader().isEmpty());

@@ -28,14 +28,14 @@ public record StopCheck(ClusterStatus status, boolean directoryBuckets) {
     }
     return nodes.stream().noneMatch(Node::alive)
         ? unreached(nodes)
- : objections(nodes, zone, vital -> vital.zones().get(zone));
+        : objections(nodes, zone, vital -> vital.zones().get(zone));
   }
 
   public List<String> node(String name) {
     var node = find(name);
     return node.alive()
         ? objections(List.of(node), node.zone(), vital -> vital.nodes().get(node.id()))
- : unreached(List.of(node));
+        : unreached(List.of(node));
   }
 
   /**

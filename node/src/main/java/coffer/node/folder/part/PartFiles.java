@@ -80,7 +80,9 @@ final class PartFiles {
         .map(file -> "file " + file);
   }
 
-  /** Each of these is made only after log and index were opened; but blobs may be a predecessor's. */
+  /**
+   * Each of these is made only after log and index were opened; but blobs may be a predecessor's.
+   */
   private static boolean served(DataFolder folder) throws IOException {
     var data = folder.path();
     return Stream.of("audit.log", "audit-head").map(data::resolve).anyMatch(Files::exists)

@@ -64,6 +64,8 @@ public sealed interface Scope {
   /** Whether this is a zone whose last node is leaving. */
   default boolean isEnding(List<Member> members) {
     var nodes = among(members);
-    return this instanceof Zone && nodes.size() == 1 && nodes.getFirst().state() == Member.State.LEAVING;
+    return this instanceof Zone
+        && nodes.size() == 1
+        && nodes.getFirst().state() == Member.State.LEAVING;
   }
 }

@@ -28,7 +28,8 @@ class DecommissionRoutesTest {
     assertDoesNotThrow(() -> ZoneRemoval.requireOrderly(first, members));
     assertDoesNotThrow(() -> ZoneRemoval.requireOrderly(alone, members));
     assertThrows(AdminException.class, () -> ZoneRemoval.requireOrderly(second, members));
-    assertThrows(AdminException.class, () -> ZoneRemoval.requireOrderly(alone, List.of(first, alone)));
+    assertThrows(
+        AdminException.class, () -> ZoneRemoval.requireOrderly(alone, List.of(first, alone)));
   }
 
   @Test

@@ -53,9 +53,12 @@ final class OwnLinksTest {
       closed.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
       var targets =
           Map.of(
-              new Link("b", Port.CALLS), (InetSocketAddress) open.getLocalSocketAddress(),
-              LINK, (InetSocketAddress) closed.getLocalSocketAddress(),
-              unknown, InetSocketAddress.createUnresolved("node.invalid", 1));
+              new Link("b", Port.CALLS),
+              (InetSocketAddress) open.getLocalSocketAddress(),
+              LINK,
+              (InetSocketAddress) closed.getLocalSocketAddress(),
+              unknown,
+              InetSocketAddress.createUnresolved("node.invalid", 1));
       var probes = new PortProbes(() -> targets, workers);
       while (probes.failing().isEmpty()) {
         probes.refresh().get();

@@ -77,7 +77,8 @@ final class LayoutAnswersTest {
     assertRefused("expected off, auto", ask(region, true, "six"));
     assertRefused(
         "no node left",
-        region.answers.answer(new LayoutRequest.Change(false, null, List.of("a1", "b1", "c1"), List.of())));
+        region.answers.answer(
+            new LayoutRequest.Change(false, null, List.of("a1", "b1", "c1"), List.of())));
     assertRefused("no node has the id x", maintain(region, "x", 5));
     region.members.keySet().forEach(id -> region.measure(id, 10 * TB, 8 * TB, 3));
     assertRefused("would have room for", ask(region, true, "off"));

@@ -329,7 +329,8 @@ final class CanFailTest {
                 at ->
                     DriveReport.of(
                         TestDrives.drive(
-                            at, State.SERVING, "", 1, fileSystems.substring(at, at + 1)), at == 0 ? piecesOnFirstDrive : 1))
+                            at, State.SERVING, "", 1, fileSystems.substring(at, at + 1)),
+                        at == 0 ? piecesOnFirstDrive : 1))
             .toList();
     var map = new ClusterMap(cluster.map().members().subList(0, 1), Set.of(), cluster.layouts);
     var mirrored =
