@@ -116,7 +116,8 @@ final class CommitKeysTest {
         new IndexCall.PutPart(bucket, "k", "u", extent(under), Optional.empty()),
         replacement(Samples.SEALED, under),
         completion(under, under),
-        completion(Samples.SEALED, under),
+        // Only the part has a key that the check can object to.
+        completion(new SealedKey(under.purpose(), under.keyArn(), Map.of(), new byte[1]), under),
         new IndexCall.Reencrypt(bucket, "k", Optional.empty(), rewrapped, Optional.empty()));
   }
 
