@@ -40,6 +40,9 @@ final class GarbageCollection {
   /** Enough for a read to start and take its hold. */
   private static final Duration SHORT_GRACE = Duration.ofMinutes(1);
 
+  /** After a leak, a read that takes longer than this to take its hold fails, and is retried. */
+  private static final Duration URGENT_GRACE = Duration.ofSeconds(3);
+
   /** How long a silent node delays the collection, if the grace period is longer. */
   private static final Duration PATIENCE_MAX = Duration.ofMinutes(5);
 
@@ -96,7 +99,11 @@ final class GarbageCollection {
    *
    * @return their number
    */
-  synchronized int collect() {
+  int collect() {
+    return collect(grace);
+  }
+
+  private synchronized int collect(Duration graceMax) {
     long before = collected();
     var passes = new HashMap<String, Pass>();
     boolean more = true;
@@ -106,11 +113,16 @@ final class GarbageCollection {
       passes.keySet().retainAll(leading.keySet());
       for (var group : index.groups()) {
         if (index.leads(group) && !held.getAsBoolean()) {
-          more |= passes.computeIfAbsent(group, Pass::new).collectBatch();
+          more |= passes.computeIfAbsent(group, Pass::new).collectBatch(graceMax);
         }
       }
     }
     return (int) (collected() - before);
+  }
+
+  /** As {@link #collect()}, with a grace period of seconds: a leaked key opens this garbage. */
+  int collectUrgently() {
+    return collect(URGENT_GRACE);
   }
 
   /** The number of blobs that were deleted since the start. */
@@ -154,11 +166,11 @@ final class GarbageCollection {
     }
 
     /** Deletes one batch but for the blobs in use, and returns whether more may be due. */
-    boolean collectBatch() {
+    boolean collectBatch(Duration graceMax) {
       var from = beyondHead.orElseGet(led.head()::date);
       repeated.removeIf(blob -> blob.since().isBefore(from));
       var listed = index.garbage(group, from, BATCH + repeated.size()).toCompletableFuture().join();
-      var kept = graceNow();
+      var kept = Collections.min(List.of(graceNow(), graceMax));
       var now = led.steady().steadyFor(kept, 0).or(GarbageCollection.this::steadySinceStart);
       if (now.isEmpty()) {
         led.head().forget();
@@ -172,7 +184,7 @@ final class GarbageCollection {
         return false;
       }
       var ids = due.stream().map(Garbage::runId).toList();
-      var spared = inUse.among(ids, Collections.min(List.of(kept, PATIENCE_MAX)));
+      var spared = inUse.among(ids, Collections.min(List.of(graceNow(), PATIENCE_MAX)));
       if (spared.isEmpty()) {
         return false;
       }

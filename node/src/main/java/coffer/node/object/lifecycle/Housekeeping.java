@@ -36,8 +36,9 @@ public final class Housekeeping {
    * @param ours the buckets whose rules this node carries out now
    * @param held whether garbage must stay, for a backup or restore
    * @param ring keeps the positions of lifecycle rules; without it a restart begins them anew
+   * @return collects garbage without the usual grace period
    */
-  public static void start(
+  public static Runnable start(
       Workers workers,
       ObjectIndex index,
       BlobStore blobs,
@@ -84,6 +85,7 @@ public final class Housekeeping {
             new Bookmarks<>(ring, "lifecycle", Position.class),
             new LifecycleProgress(metrics));
     workers.every(rules.pause(), "lifecycle", rules::run);
+    return garbage::collectUrgently;
   }
 
   private static String text(Duration day) {

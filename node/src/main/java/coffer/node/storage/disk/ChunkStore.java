@@ -267,6 +267,11 @@ final class ChunkStore implements AutoCloseable {
             });
   }
 
+  /** As {@link Disk#eraseDeleted}. */
+  boolean eraseDeleted() {
+    return mover.eraseDeleted();
+  }
+
   StoredCatalogue catalogue() {
     return catalogue;
   }

@@ -231,6 +231,16 @@ public final class Disk implements LocalBlobs, AutoCloseable {
     return first != null && (first.equals(id) || first.blob().equals(id));
   }
 
+  /**
+   * Rewrites the journal and the tables that small blobs share, so that no file keeps the bytes of
+   * a blob that was deleted before this call. Blocks.
+   *
+   * @return false if a table is damaged or in use, or the catalogue is still being built
+   */
+  public boolean eraseDeleted() {
+    return store.eraseDeleted();
+  }
+
   public DiskTimes times() {
     return times;
   }

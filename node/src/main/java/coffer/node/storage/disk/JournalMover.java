@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -79,6 +80,31 @@ final class JournalMover implements AutoCloseable {
       if (failed.kind() != Kind.CLOSED) {
         LOG.warn("cannot move chunks from the journal to tables: {}", Reason.of(failed));
       }
+    }
+  }
+
+  /** As {@link Disk#eraseDeleted}. */
+  boolean eraseDeleted() {
+    return CompletableFuture.supplyAsync(this::rewriteSharedFiles, thread).join();
+  }
+
+  private boolean rewriteSharedFiles() {
+    if (!store.use(db -> db.catalogue().isComplete())) {
+      return false;
+    }
+    moveFiles(store.use(_ -> packed.startEmptyFile()));
+    boolean erased = true;
+    for (long table : store.use(TableCompaction::withGarbage)) {
+      erased &= store.use(db -> compaction.compactNow(db, pending, table));
+      // Writers are refused while too many journal files wait for this thread.
+      moveFiles(packed.fullFiles().size());
+    }
+    return erased;
+  }
+
+  private void moveFiles(int count) {
+    for (int moved = 0; moved < count; moved++) {
+      store.use(this::moveOne);
     }
   }
 

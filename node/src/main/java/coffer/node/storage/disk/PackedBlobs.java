@@ -283,6 +283,12 @@ final class PackedBlobs implements AutoCloseable {
     db.catalogue().written(table, weight);
   }
 
+  /** As {@link Journal#startEmptyFile}; returns the number of files that now wait to be moved. */
+  int startEmptyFile() throws IOException {
+    journal.startEmptyFile();
+    return journal.full().size();
+  }
+
   /** The journal files that wait to be moved, oldest first. */
   List<Long> fullFiles() {
     return journal.full();

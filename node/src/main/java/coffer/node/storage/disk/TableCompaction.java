@@ -81,6 +81,29 @@ final class TableCompaction {
     return true;
   }
 
+  /** Lists the tables that may hold a chunk of a deleted blob. */
+  static List<Long> withGarbage(ChunkDatabase db) throws RocksDBException {
+    var tables = new ArrayList<Long>();
+    for (long from = 0; from != DONE; ) {
+      var page = db.catalogue().tables(from, PAGE);
+      from = page.size() < PAGE ? DONE : page.getLast().table() + 1;
+      page.stream()
+          .filter(usage -> usage.written() == 0 || usage.live() != usage.written())
+          .forEach(usage -> tables.add(usage.table()));
+    }
+    return tables;
+  }
+
+  /** Compacts one table however little that frees. Returns false if the table has to stay. */
+  boolean compactNow(ChunkDatabase db, Path pending, long table)
+      throws IOException, RocksDBException {
+    if (blobs.pinned().contains(table)) {
+      return false;
+    }
+    copy(db, pending, List.of(table));
+    return !damaged.contains(table);
+  }
+
   private void search(ChunkDatabase db) throws RocksDBException {
     var page = db.catalogue().tables(next, PAGE);
     next = page.size() < PAGE ? DONE : page.getLast().table() + 1;

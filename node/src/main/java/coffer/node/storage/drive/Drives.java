@@ -20,8 +20,10 @@ import coffer.node.storage.drive.DriveStatus.State;
 import coffer.node.storage.drive.OpenDrive.Manner;
 import coffer.node.storage.file.WriteMode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -373,6 +375,30 @@ public final class Drives implements LocalBlobs, AutoCloseable {
         ? disk.isRoomScarce()
         : set.choice().seats().stream()
             .anyMatch(drive -> drive.open() != null && drive.gauge().scarce());
+  }
+
+  /**
+   * Calls {@link Disk#eraseDeleted} on each drive. Blocks.
+   *
+   * @return a sentence for each place that may still hold deleted blobs
+   */
+  public List<String> eraseDeleted() throws IOException {
+    if (!list.isOpened()) {
+      list.openData(false);
+    }
+    var remains = new ArrayList<String>();
+    for (var open : set.inService()) {
+      if (!open.disk.eraseDeleted()) {
+        remains.add("drive " + open.drive.name() + " has a table that is damaged or in use");
+      }
+      try (var setAside = Files.newDirectoryStream(open.drive.folder.path(), "chunks.damaged-*")) {
+        setAside.forEach(folder -> remains.add(folder + " was set aside as damaged: delete it"));
+      }
+    }
+    set.all().stream()
+        .filter(Drive::isAbsent)
+        .forEach(drive -> remains.add("drive " + drive.name() + " is out of service"));
+    return remains;
   }
 
   /** The sum over the databases that are open. */

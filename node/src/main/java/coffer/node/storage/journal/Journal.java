@@ -60,6 +60,9 @@ public final class Journal implements AutoCloseable {
   private int currentRecords;
   private boolean failed;
 
+  /** Files with lower numbers are deleted when they are retired, and not kept to be overwritten. */
+  private volatile long reusableFrom;
+
   private Journal(
       Path folder, Limits limits, Watermark watermark, Runnable onFull, JournalFile current) {
     this.folder = folder;
@@ -182,6 +185,28 @@ public final class Journal implements AutoCloseable {
     }
     if (full) {
       onFull.run();
+    }
+  }
+
+  /**
+   * Continues in an empty file. Once the earlier files are retired, the folder has none of their
+   * bytes. Call it from the thread that retires files.
+   */
+  public void startEmptyFile() throws IOException {
+    synchronized (this) {
+      if (failed) {
+        throw new IOException("the journal has failed to sync");
+      }
+      JournalFile.removeSpare(folder);
+      next();
+      reusableFrom = current.number();
+    }
+    // A power cut can bring back a deleted file. Without its end record, it would hide the new one.
+    flushing.lock();
+    try {
+      flushAll();
+    } finally {
+      flushing.unlock();
     }
   }
 
@@ -339,7 +364,9 @@ public final class Journal implements AutoCloseable {
     } finally {
       flushing.unlock();
     }
-    if (file != null) {
+    if (file != null && number < reusableFrom) {
+      file.remove();
+    } else if (file != null) {
       file.retire();
     }
   }

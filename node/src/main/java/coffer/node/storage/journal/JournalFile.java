@@ -69,6 +69,11 @@ final class JournalFile implements AutoCloseable {
         StandardOpenOption.WRITE);
   }
 
+  /** Deletes the file that {@link #retire} has kept, if there is one. */
+  static void removeSpare(Path folder) throws IOException {
+    Files.deleteIfExists(folder.resolve(SPARE));
+  }
+
   /** Opens an existing file for reading. */
   static JournalFile reopen(Path folder, long number) throws IOException {
     return open(folder, number, StandardOpenOption.READ, StandardOpenOption.WRITE);

@@ -16,10 +16,12 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -129,9 +131,7 @@ public final class Quarantine {
    */
   long sweep(LeftBehind rule, BooleanSupplier held) {
     var catalogue = local.catalogue();
-    var found =
-        view.map(own -> Differences.of(index, catalogue, Share.of(own)))
-            .orElseGet(() -> Differences.of(index, catalogue));
+    var found = differences();
     long pieces = Math.min(rule.piecesMax(), catalogue.totals().blobs());
     // With several pieces of each blob here, their number would make a loss look small.
     long blobs = index.digests().stream().mapToLong(Digest::count).sum();
@@ -161,6 +161,28 @@ public final class Quarantine {
    */
   List<String> skipped() {
     return List.copyOf(skipped);
+  }
+
+  private Differences differences() {
+    return view.map(own -> Differences.of(index, local.catalogue(), Share.of(own)))
+        .orElseGet(() -> Differences.of(index, local.catalogue()));
+  }
+
+  /**
+   * Counts the finished blobs from before a time that no row names, whether or not a sweep has seen
+   * them yet. Empty while the blobs are still being listed. Blocks; for any thread.
+   */
+  public OptionalLong countUnnamedBefore(Instant time) {
+    if (!canCompare()) {
+      return OptionalLong.empty();
+    }
+    var found = differences();
+    return OptionalLong.of(
+        IntStream.range(0, Partitions.COUNT)
+            .mapToObj(found::unnamed)
+            .flatMap(List::stream)
+            .filter(blob -> LocalBlobs.millisOf(blob) < time.toEpochMilli() && !local.isOpen(blob))
+            .count());
   }
 
   private List<String> closed(List<String> blobs) {
