@@ -19,6 +19,9 @@ rollout: []
 # Secret with access-key-id, secret-access-key and passphrase, made before the installation. Without the passphrase
 # nothing can be read again.
 rootSecret: coffer-root
+# The former rootSecret, while the root key is rotated: each pod then changes to the passphrase and the root-key in rootSecret
+# before it starts. See docs/operate/leaks.md.
+previousRootSecret: ""
 # Secret with which nodes without data join the cluster; "join-secret" in any pod prints a new one, and a ConfigMap
 # with the cluster's id whose name ends in -store. While either exists, a pod with an empty volume founds no other cluster.
 joinSecret: coffer-join

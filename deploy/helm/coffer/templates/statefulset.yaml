@@ -123,6 +123,12 @@ spec:
               valueFrom: { secretKeyRef: { name: {{ $.Values.rootSecret }}, key: secret-access-key } }
             - name: COFFER_ROOT_PASSPHRASE
               valueFrom: { secretKeyRef: { name: {{ $.Values.rootSecret }}, key: passphrase } }
+            {{- with $.Values.previousRootSecret }}
+            - name: PREVIOUS_PASSPHRASE
+              valueFrom: { secretKeyRef: { name: {{ . | quote }}, key: passphrase } }
+            - name: NEW_ROOT_KEY
+              valueFrom: { secretKeyRef: { name: {{ $.Values.rootSecret }}, key: root-key } }
+            {{- end }}
             {{- with $folders }}
             - { name: COFFER_DRIVES, value: {{ join ":" . | quote }} }
             {{- end }}

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,8 @@ final class ContainerStartTest {
       #!/usr/bin/env bash
       echo "$*" >> calls
       [[ "$1" != token ]] || echo fresh
+      [[ "$*" != "root-key status" || -e rotated ]] || exit 1
+      [[ "$2" != rotate ]] || echo "$COFFER_ROOT_PASSPHRASE $(cat) $(cat "$4")" > rotated
       if [[ "$1" == init ]]; then
         [[ "$*" != *--cluster-id* ]] || exit 1
         mkdir -p data/node && echo cluster=NEW > data/node/identity
@@ -30,6 +33,7 @@ final class ContainerStartTest {
       """;
 
   @TempDir Path root;
+  private Map<String, String> variables = Map.of();
 
   @Test
   void founderWithoutAnyIdFoundsAndRecordsIt() throws Exception {
@@ -79,6 +83,20 @@ final class ContainerStartTest {
     assertEquals(List.of("serve --host 0.0.0.0 --cluster-id OLD"), start(0, "serve"));
   }
 
+  @Test
+  void previousPassphraseRotatesTheRootKeyOnce() throws Exception {
+    write("data/node/root-key.check", "check");
+    variables =
+        Map.of(
+            "PREVIOUS_PASSPHRASE", "old", "COFFER_ROOT_PASSPHRASE", "new", "NEW_ROOT_KEY", "key");
+    var rotation = start(0, "serve").get(1);
+    assertEquals("old new key\n", Files.readString(root.resolve("rotated")));
+    assertTrue(Files.notExists(Path.of(rotation.split(" ", -1)[3])), "the key file is left");
+
+    Files.delete(root.resolve("calls"));
+    assertEquals(List.of("root-key status", "serve --host 0.0.0.0"), start(0, "serve"));
+  }
+
   private List<String> start(int exitCode, String command) throws Exception {
     assertTrue(write("coffer", COFFER).toFile().setExecutable(true));
     var script = Files.readString(Path.of("..", "deploy", "container", "start"));
@@ -89,6 +107,7 @@ final class ContainerStartTest {
       environment.put("PATH", root + ":" + System.getenv("PATH"));
       environment.put("HOSTNAME", "first");
       environment.put("FOUNDER", "first");
+      environment.putAll(variables);
       environment.put("JOIN_ADDRESS", "127.0.0.1:" + other.getLocalPort());
       var process = builder.start();
       try {
