@@ -252,6 +252,7 @@ TASKS = {
     """audit/AuditHistory logfile/LogQueue node/start/ClientServices:locked-objects-of-keys-to-be-deleted
        node/start/ClientServices:review-of-configurations node/start/KeyServices:review-of-key-policies
        node/start/KeyServices:last-use-of-access-keys node/start/KeyServices:last-use-of-KMS-keys
+       node/start/ClientServices:dependents-of-keys-to-be-deleted
        node/start/NodeEvents:failures-of-targets node/start/NodeEvents:backlogs-of-events
        node/start/NodeQuotas:use-of-accounts-in-other-zones node/start/event/NodeReplication:lag-of-replication""": {METADATA: UPKEEP},
     # These work for a request, whose route has the effects.

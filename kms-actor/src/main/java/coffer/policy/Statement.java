@@ -66,7 +66,7 @@ record Statement(
     return namesAction(request.action()) && namesResource(request) && holds(request);
   }
 
-  private boolean namesAction(String action) {
+  boolean namesAction(String action) {
     boolean byNameOnly = allow && isOfAdminApi(action);
     if (byNameOnly && notActions) {
       return false;

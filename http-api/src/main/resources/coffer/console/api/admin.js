@@ -60,6 +60,45 @@ export function adminStatus() {
   return admin('status');
 }
 
+/** @typedef {{event: string, message: string, count: number, bytes: number}} RekeyEvent */
+
+/** @param {string} keyId @returns {Promise<{stage: string | null, startedMillis: number, changedMillis: number}>} */
+export function keyRetirement(keyId) {
+  return admin('keys/retirement', {query: {keyId}});
+}
+
+/**
+ * Retires a key, and yields the lines of the answer as they arrive. The node stops when `signal` aborts.
+ *
+ * @param {{keyId: string, to?: string, dryRun: boolean}} input
+ * @param {AbortSignal} signal
+ * @returns {AsyncGenerator<RekeyEvent>}
+ */
+export async function* retireKey(input, signal) {
+  /** @type {import('./request.js').Call} */
+  const call = {
+    service: 'coffer',
+    path: '/-/admin/v1/keys/retire',
+    method: 'POST',
+    headers: {'content-type': 'application/json'},
+    body: JSON.stringify(input),
+    signal,
+  };
+  const response = await session.authorize((credentials) => perform(call, credentials));
+  const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader();
+  let unfinished = '';
+  for (let read = await reader?.read(); read && !read.done; read = await reader?.read()) {
+    const lines = (unfinished + read.value).split('\n');
+    unfinished = lines.pop() ?? '';
+    for (const line of lines.filter(Boolean).map((json) => JSON.parse(json))) {
+      if (line.streamError) {
+        throw new Error(line.streamError.message);
+      }
+      yield line;
+    }
+  }
+}
+
 /** @returns {Promise<Latency>} */
 export function latency() {
   return admin('latency');

@@ -67,6 +67,8 @@ public final class CofferCommand {
           "quota",
           "job",
           "key-dependents",
+          "retire-key",
+          "rekey",
           "session",
           "target",
           "replication",
@@ -148,6 +150,8 @@ public final class CofferCommand {
       case "account" -> Optional.of(new AccountCommand());
       case "quota" -> Optional.of(new QuotaCommand());
       case "key-dependents" -> Optional.of(new KeyDependentsCommand());
+      case "retire-key" -> Optional.of(new RetireKeyCommand());
+      case "rekey" -> Optional.of(new RekeyCommand());
       case "session" -> Optional.of(new SessionCommand());
       case "target" -> Optional.of(new TargetCommand());
       case "replication" -> Optional.of(new ReplicationCommand());

@@ -20,6 +20,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +58,13 @@ public final class GroupRows {
   public interface Pages<T> {
     /** The next page, which may have no elements; empty after the last. */
     Optional<List<T>> next();
+
+    /** Passes on the elements of all remaining pages. */
+    default void forEach(Consumer<T> visitor) {
+      for (var page = next(); page.isPresent(); page = next()) {
+        page.get().forEach(visitor);
+      }
+    }
   }
 
   /**
@@ -163,6 +171,33 @@ public final class GroupRows {
         walk(RowKeys.uploads(bucket.id()), reader::upload),
         walk(RowKeys.objects(bucket.id()), reader::object),
         walk(RowKeys.versions(bucket.id()), reader::olderVersion));
+  }
+
+  /** The uploads, the objects and the older versions of a bucket, with their sealed keys. */
+  public List<Pages<SealedVersion>> sealedVersions(Bucket bucket) {
+    var reader = new SealedVersionReader(bucket.id());
+    Step<SealedVersion> step =
+        (view, cursor, page) -> {
+          var version = reader.read(view, cursor.key(), cursor.value());
+          version.ifPresent(page::add);
+          return 1 + version.map(found -> found.sealedKeys().size()).orElse(0);
+        };
+    return reader.prefixes().stream().map(prefix -> walk(prefix, step)).toList();
+  }
+
+  /**
+   * As {@link #sealedVersions}, but from one snapshot, so that an object that is renamed meanwhile,
+   * or a version that becomes the latest, is not missed. The visitor must not block.
+   */
+  public void visitSealedVersions(Bucket bucket, Consumer<SealedVersion> visitor) {
+    var reader = new SealedVersionReader(bucket.id());
+    rows.read(
+        view -> {
+          for (var prefix : reader.prefixes()) {
+            view.forEach(prefix, (key, row) -> reader.read(view, key, row).ifPresent(visitor));
+          }
+          return bucket;
+        });
   }
 
   /** The list of the group's blobs. */

@@ -36,10 +36,12 @@ import coffer.node.config.StoreDefaults;
 import coffer.node.folder.mirror.Mirrors;
 import coffer.node.index.erasure.Eraser;
 import coffer.node.index.quota.QuotaMetrics;
+import coffer.node.object.Reencryptor;
 import coffer.node.object.StoredObjects;
 import coffer.node.object.StoredStreams;
 import coffer.node.object.StoredUploads;
 import coffer.node.object.dependents.KeyDependents;
+import coffer.node.object.dependents.PendingDeletions;
 import coffer.node.object.filesystem.ServedFolders;
 import coffer.node.object.hold.ReadHolds;
 import coffer.node.object.lifecycle.Housekeeping;
@@ -48,6 +50,8 @@ import coffer.node.object.lifecycle.Recoding;
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.tls.OperatorCertificate;
+import coffer.node.rekey.NodeSteps;
+import coffer.node.rekey.Runs;
 import coffer.node.runtime.clock.Intervals;
 import coffer.node.runtime.pace.Pacing;
 import coffer.node.runtime.pace.Work;
@@ -158,13 +162,15 @@ final class ClientServices {
     var admin = keys.dependencies().admin();
     IamDelegation.addTo(admin, keys.dependencies().iam());
     CredentialRoutes.addTo(admin, keys::rotateRootCredentials);
-    NodeAuthority.addTo(admin, settings, base, rootKey, mirrors);
+    var authority = NodeAuthority.addTo(admin, settings, base, rootKey, mirrors);
+    var rekey = new NodeRekey(settings, base, keys, rootKey, authority, quarantine);
     StatusRoutes.addTo(admin, health::status);
     WorkerRoutes.addTo(admin, base.workers());
     var trace = NodeTrace.addTo(admin, base, folder.nodeId());
     StorageRoutes.addTo(admin, settings, base, health, quarantine);
     if (!settings.s3() && base.others().isEmpty()) {
       keys.addTo(base.workers().group());
+      rekey.serve(Optional.empty());
       int port =
           keys.listen(
               new KeyServiceGateway(keys.dependencies())::handle, Optional.of(trace), drain);
@@ -205,7 +211,8 @@ final class ClientServices {
             health.suspects());
     var buckets =
         new ShardedBuckets(base.buckets(), index.index(), settings.zone(), this::severalZones);
-    var objects = new StoredObjects(index.index(), streams);
+    var objects =
+        new StoredObjects(index.index(), streams, new Runs(index.keyRing())::anyUnfinished);
     var webhooks =
         NodeTargets.start(
             index,
@@ -270,7 +277,16 @@ final class ClientServices {
         metrics,
         base.workers(),
         stopWith);
-    var housekeeping = housekeeping(keys.accounts()::ids, quarantine, streams.holds(), metrics);
+    var housekeeping = base.workers().group();
+    var collectGarbage =
+        startHousekeeping(housekeeping, keys.accounts()::ids, quarantine, streams.holds(), metrics);
+    rekey.serve(
+        Optional.of(
+            new NodeSteps.ObjectServices(
+                new Reencryptor(index.index(), streams), buckets, collectGarbage)));
+    var deletions = new PendingDeletions(index);
+    housekeeping.every(LOCKED_KEYS_INTERVAL, "dependents of keys to be deleted", deletions::review);
+    health.watchKeyDependents(deletions::dependents);
     NodeQuotas.start(index, keys.accounts(), housekeeping);
     keys.addTo(housekeeping);
     var deliveries = new Deliveries(settings, base, buckets, objects, kms.forS3(), stopWith);
@@ -372,26 +388,31 @@ final class ClientServices {
     }
   }
 
-  private Workers housekeeping(
-      Supplier<Set<String>> accounts, Quarantine quarantine, ReadHolds reads, Metrics metrics) {
+  /** Returns what {@link Housekeeping#start} does. */
+  private Runnable startHousekeeping(
+      Workers housekeeping,
+      Supplier<Set<String>> accounts,
+      Quarantine quarantine,
+      ReadHolds reads,
+      Metrics metrics) {
     var index = base.index().index();
     var access = new LifecycleAccess(settings.clients().strictness(), clock);
     BooleanSupplier held = () -> base.hold().inForce() || base.index().diverged();
-    var housekeeping = base.workers().group();
-    Housekeeping.start(
-        housekeeping,
-        index,
-        base.blobs(),
-        base.disk(),
-        accounts,
-        bucket -> index.leads(Scope.of(bucket).id()) && access.permits(bucket),
-        held,
-        NodeHolds.start(reads, base, housekeeping, metrics),
-        base.others().isEmpty(),
-        settings.lifecycle(),
-        base.time(),
-        Optional.of(base.index().keyRing()),
-        metrics);
+    var collectGarbage =
+        Housekeeping.start(
+            housekeeping,
+            index,
+            base.blobs(),
+            base.disk(),
+            accounts,
+            bucket -> index.leads(Scope.of(bucket).id()) && access.permits(bucket),
+            held,
+            NodeHolds.start(reads, base, housekeeping, metrics),
+            base.others().isEmpty(),
+            settings.lifecycle(),
+            base.time(),
+            Optional.of(base.index().keyRing()),
+            metrics);
     Recoding.start(
         housekeeping,
         base.index(),
@@ -415,6 +436,6 @@ final class ClientServices {
         LOCKED_KEYS_INTERVAL,
         "locked objects of keys to be deleted",
         () -> lockedObjectKeys.check(index, accounts.get(), clock.instant()));
-    return housekeeping;
+    return collectGarbage;
   }
 }

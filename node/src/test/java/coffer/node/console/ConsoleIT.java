@@ -352,6 +352,7 @@ final class ConsoleIT {
       steps.importWithOneFailure();
       steps.cancelOneAndSeeAnotherFail();
       steps.moveOffAKey(kms);
+      steps.retireAKeyThatAwaitsDeletion(kms);
     }
   }
 

@@ -137,6 +137,30 @@ final class JobsSteps {
     panels.cancel();
   }
 
+  void retireAKeyThatAwaitsDeletion(KmsClient kms) throws IOException {
+    var key = kms.createKey().keyMetadata();
+    s3.putObject(
+        b ->
+            b.bucket(REKEYED)
+                .key("leaked")
+                .serverSideEncryption(ServerSideEncryption.AWS_KMS)
+                .ssekmsKeyId(key.arn()),
+        BODY);
+    kms.scheduleKeyDeletion(b -> b.keyId(key.arn()));
+    browser.open("keys/" + key.keyId());
+    browser.see("1 object version, such as leaked");
+    browser.click("Dry run");
+    panels.see("After a leak", "To re-encrypt or move: 1 dependent");
+    panels.inspect("key-retirement");
+    browser.click("Retire key");
+    panels.submit();
+    browser
+        .page()
+        .getByText("No object depends on the old material")
+        .waitFor(new Locator.WaitForOptions().setTimeout(90_000));
+    kms.cancelKeyDeletion(b -> b.keyId(key.arn()));
+  }
+
   private void searchBeforeDeleting(String keyId, String outcome) {
     browser.open("keys/" + keyId);
     browser.click("Schedule deletion");

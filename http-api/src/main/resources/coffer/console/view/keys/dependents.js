@@ -1,6 +1,7 @@
 /** The search through all buckets for the objects and uploads that need a key. */
 
 import {html, nothing} from 'lit';
+import {allowedActions} from '../../api/admin.js';
 import {iam} from '../../api/iam.js';
 import {all, first, text} from '../../api/xml.js';
 import {address} from '../../ui/address.js';
@@ -13,7 +14,7 @@ const SHOWN_MAX = 20;
 
 /** @typedef {{object: number, upload: number, default: number, example: string}} Found in one bucket, by kind */
 
-/** Property: `arn`, the key's. */
+/** Property: `arn`, the key's. With the attribute `eager`, it searches at once if the user is an operator. */
 class KeyDependents extends PageElement {
   static properties = {arn: {}, phase: {state: true}, examined: {state: true}, error: {state: true}};
 
@@ -29,6 +30,12 @@ class KeyDependents extends PageElement {
     this.marker = undefined;
     /** @type {unknown} */
     this.error = undefined;
+  }
+
+  async firstUpdated() {
+    if (this.hasAttribute('eager') && (await allowedActions().catch(() => undefined))?.has('FindKeyDependents')) {
+      await this.start();
+    }
   }
 
   start() {

@@ -12,6 +12,7 @@ import {View} from '../../ui/view.js';
 import './buckets.js';
 import './dependents.js';
 import './policy.js';
+import './retirement.js';
 import {rotationPanel} from './rotation.js';
 import {aliasName, millis, stateBadge, use} from './words.js';
 
@@ -251,7 +252,8 @@ class KeyView extends View {
               <p><strong>This key will be destroyed on ${dateTime(millis(key.DeletionDate))}.</strong></p>
               <p>Data encrypted with it is unreadable now, and will be lost permanently then.</p>
             </div>
-          </div>`
+          </div>
+          ${key.KeySpec === 'SYMMETRIC_DEFAULT' ? html`<key-dependents .arn=${key.Arn} eager></key-dependents>` : nothing}`
         : nothing}
       ${this.general(key, managed)} ${this.aliasPanel(managed)}
       ${key.KeySpec === 'SYMMETRIC_DEFAULT'
@@ -260,9 +262,10 @@ class KeyView extends View {
               <header><h2>Buckets</h2></header>
               <div>
                 <key-buckets .names=${this.names}></key-buckets>
-                <key-dependents .arn=${key.Arn}></key-dependents>
+                ${key.KeyState === 'PendingDeletion' ? nothing : html`<key-dependents .arn=${key.Arn}></key-dependents>`}
               </div>
-            </section>`
+            </section>
+            <key-retirement .arn=${key.Arn} @retired=${() => this.reload()}></key-retirement>`
         : nothing}
       <key-policy .key=${this.id} ?fixed=${managed}></key-policy>
       ${this.grantPanel()}`;

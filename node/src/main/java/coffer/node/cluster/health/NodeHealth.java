@@ -22,6 +22,7 @@ import coffer.node.cluster.status.TrustHealth;
 import coffer.node.config.NodeSettings;
 import coffer.node.folder.mirror.Mirrors;
 import coffer.node.index.IndexNode;
+import coffer.node.object.dependents.PendingDeletions;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerServer;
 import coffer.node.peer.level.FeatureLevel;
@@ -60,6 +61,7 @@ public final class NodeHealth implements AutoCloseable {
   private final StoreCheck check;
   private final ClusterPace pace;
   private volatile Supplier<List<TargetBacklog>> backlogs = List::of;
+  private volatile Supplier<Optional<PendingDeletions.Dependents>> keyDependents = Optional::empty;
   private volatile Supplier<Optional<TrustHealth>> trust = Optional::empty;
 
   /**
@@ -162,6 +164,11 @@ public final class NodeHealth implements AutoCloseable {
     trust = source;
   }
 
+  /** Adds the objects under keys that await deletion; the source must not block. */
+  public void watchKeyDependents(Supplier<Optional<PendingDeletions.Dependents>> source) {
+    keyDependents = source;
+  }
+
   /** Asks all nodes now; for those that take more than a moment, their last answers count. */
   public CompletionStage<ClusterStatus> status() {
     // An overloaded node is late enough with its answer.
@@ -182,6 +189,7 @@ public final class NodeHealth implements AutoCloseable {
     if (erasure.isPresent()) {
       status = status.with(erasure.get(), parts.time().dates().instant());
     }
+    status = keyDependents.get().map(status::with).orElse(status);
     var trustHealth = trust.get();
     if (trustHealth.isPresent()) {
       status = status.with(trustHealth.get(), reports.members());

@@ -222,6 +222,7 @@ public record KeyReplacement(
               .formatted(file));
       return;
     }
+    progress.accept("if the old key has leaked, run coffer rekey once the node is started");
     progress.accept(
         ("this node no longer needs key %s. Destroy it when all nodes are rotated, and coffer"
                 + " backup list shows no backup with it that you still need")

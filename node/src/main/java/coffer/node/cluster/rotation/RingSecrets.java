@@ -103,17 +103,20 @@ final class RingSecrets {
   }
 
   /**
-   * As {@link #rewrapped}; Coffer's own key also gets new material, once for each root key. Older
-   * backups have its earlier material under the old root key, and no client can rotate it.
+   * As {@link #rewrapped}; Coffer's own key and each {@code aws/s3} also get new material, once for
+   * each root key. Older backups have their earlier material under the old root key, and no client
+   * can rotate them.
    */
   Row renewed(Row stored, InstantSource clock) {
     var row = rewrapped(stored);
-    if (!row.id().equals(STORE_KEY)) {
+    boolean isStoreKey = row.id().equals(STORE_KEY);
+    if (!isStoreKey && !row.id().startsWith("key/")) {
       return row;
     }
     var key = KEYS.decode(row.value());
-    var id = HexFormat.of().formatHex(rootKey.derive("coffer/store-material/v1", RootKey.BYTES));
-    if (key.material(id).isPresent()) {
+    var purpose = "coffer/store-material/v1" + (isStoreKey ? "" : "/" + key.arn());
+    var id = HexFormat.of().formatHex(rootKey.derive(purpose, RootKey.BYTES));
+    if (!(isStoreKey || key.awsManaged()) || key.material(id).isPresent()) {
       return row;
     }
     var secret = new byte[RootKey.BYTES];

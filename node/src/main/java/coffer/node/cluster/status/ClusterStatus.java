@@ -3,9 +3,12 @@ package coffer.node.cluster.status;
 import coffer.node.cluster.status.NodeStatus.Group;
 import coffer.node.folder.mirror.MirrorStatus;
 import coffer.node.index.erasure.Erasures;
+import coffer.node.object.dependents.PendingDeletions;
 import coffer.node.peer.Member;
+import coffer.node.runtime.Count;
 import coffer.node.runtime.clock.ClockReading;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -166,6 +169,17 @@ public record ClusterStatus(
   /** This status with the conditions of the certificate authority and of handshakes. */
   public ClusterStatus with(TrustHealth trust, List<Member> members) {
     return with(trust.conditions(members), layout, backlogs);
+  }
+
+  /** This status with the objects that scheduled deletions of keys will make unreadable. */
+  public ClusterStatus with(PendingDeletions.Dependents doomed) {
+    var summary =
+        "The scheduled deletion of %s will make %s unreadable for good, from %s on."
+            .formatted(
+                Count.of(doomed.keys(), "KMS key"),
+                Count.of(doomed.objects(), "version or upload", "versions and uploads"),
+                doomed.firstDeletion().truncatedTo(ChronoUnit.SECONDS));
+    return with(ConditionKind.KEYS_STILL_NEEDED.of(doomed.objects(), summary), layout, backlogs);
   }
 
   /** This status with the backlogs of events, and the conditions that follow from them. */

@@ -192,6 +192,10 @@ public enum ConditionKind {
   BLOBS_QUARANTINED(
       Severity.INFO,
       "No action is needed: they are deleted after lifecycle.quarantine has passed."),
+  KEYS_STILL_NEEDED(
+      Severity.INFO,
+      "\"coffer key-dependents KEY\" lists the objects, and the log of a leader names the keys."
+          + " Cancel the deletion unless the objects should be lost."),
   EVENTS_DELAYED(Severity.INFO, "\"coffer target list\" shows the target's last error."),
   MESSAGES_DROPPED(Severity.INFO, "Their owners should read the queues, or remove the rules."),
   NODES_OUTDATED(Severity.INFO, "Upgrade them one at a time.");
