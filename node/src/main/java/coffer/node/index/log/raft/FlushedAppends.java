@@ -8,6 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
@@ -35,6 +36,7 @@ final class FlushedAppends {
 
   private final List<Truncation> truncations = new CopyOnWriteArrayList<>();
 
+  private final ReentrantLock enqueuing = new ReentrantLock();
   private final BooleanSupplier writable;
 
   /**
@@ -60,16 +62,35 @@ final class FlushedAppends {
   /** Completes when the entries that the reply acknowledges are flushed. */
   CompletableFuture<AppendEntriesReplyProto> append(
       RaftServer server, RaftLog log, AppendEntriesRequestProto request) throws IOException {
-    return enqueue(server, log, request)
-        .thenCompose(
-            reply ->
-                reply.getResult() == AppendResult.SUCCESS
-                    ? confirm(reply, log, System.nanoTime() + WAIT_MAX.toNanos())
-                    : CompletableFuture.completedFuture(reply));
+    lock();
+    try {
+      return enqueue(server, log, request)
+          .thenCompose(
+              reply ->
+                  reply.getResult() == AppendResult.SUCCESS
+                      ? confirm(reply, log, System.nanoTime() + WAIT_MAX.toNanos())
+                      : CompletableFuture.completedFuture(reply));
+    } finally {
+      enqueuing.unlock();
+    }
+  }
+
+  /**
+   * Ratis hangs while it stores a new term on a frozen disk, and threads must not pile up behind.
+   */
+  private void lock() throws IOException {
+    try {
+      if (!enqueuing.tryLock(WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
+        throw new IOException("an earlier request still waits for the disk");
+      }
+    } catch (InterruptedException stopping) {
+      Thread.currentThread().interrupt();
+      throw new IOException("the replica is stopping", stopping);
+    }
   }
 
   /** One request at a time, so that none sees replaced entries before their truncation is noted. */
-  private synchronized CompletableFuture<AppendEntriesReplyProto> enqueue(
+  private CompletableFuture<AppendEntriesReplyProto> enqueue(
       RaftServer server, RaftLog log, AppendEntriesRequestProto request) throws IOException {
     truncations.removeIf(truncation -> isOver(truncation, log));
     var conflict =

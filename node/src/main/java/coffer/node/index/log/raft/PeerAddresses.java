@@ -13,6 +13,7 @@ import java.util.function.Function;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.util.PeerProxyMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -48,6 +49,14 @@ final class PeerAddresses {
   /** The address at which a member was last known, as {@code host:port}. */
   Optional<String> of(String peer) {
     return Optional.ofNullable(current.get(peer));
+  }
+
+  /** Replaces the connection to a peer. The old one takes seconds to close, in the background. */
+  void reconnect(String peer) {
+    var services = rpc;
+    if (services != null) {
+      Thread.startVirtualThread(() -> services.getProxies().resetProxy(RaftPeerId.valueOf(peer)));
+    }
   }
 
   /** Closes connections to outdated addresses. */

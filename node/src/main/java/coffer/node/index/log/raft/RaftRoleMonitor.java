@@ -32,6 +32,7 @@ import org.slf4j.LoggerFactory;
  *   <li>a replica whose log has failed is closed, since it would otherwise continue to lead or to
  *       receive entries;
  *   <li>a leader whose disk has stalled resigns ({@link StalledLeader});
+ *   <li>a leader connects anew to {@link SilentFollowers};
  *   <li>for a member that moved, connections use its new address ({@link PeerAddresses}).
  * </ul>
  */
@@ -54,6 +55,7 @@ final class RaftRoleMonitor implements AutoCloseable {
   private final Map<RaftGroupId, RaftServer.Division> paused = new HashMap<>();
 
   private final Map<RaftGroupId, StalledLeader> stalls = new HashMap<>();
+  private final SilentFollowers silentFollowers;
   private final Worker worker;
 
   private record Reopening(Duration pause, long notBefore) {}
@@ -68,6 +70,7 @@ final class RaftRoleMonitor implements AutoCloseable {
     this.logs = logs;
     this.addresses = addresses;
     logs.forEach(log -> stalls.put(log.group(), new StalledLeader(server, followers, PAUSE)));
+    silentFollowers = new SilentFollowers(addresses, PAUSE);
     worker = workers.add("keeping the roles of replicas", this::keepAll);
   }
 
@@ -77,6 +80,7 @@ final class RaftRoleMonitor implements AutoCloseable {
 
   private Duration keepAll() {
     logs.forEach(log -> Worker.survive(() -> keep(log)));
+    Worker.survive(() -> silentFollowers.check(logs));
     return PAUSE;
   }
 
