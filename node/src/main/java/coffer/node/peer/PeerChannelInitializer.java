@@ -49,7 +49,9 @@ final class PeerChannelInitializer extends ChannelInitializer<SocketChannel> {
       return;
     }
     open.add(channel);
-    var handshake = new SslHandler(tls.serverEngineWithOptionalClientCertificate());
+    var handshake =
+        new SslHandler(
+            new RevocableEngine(tls.serverEngineWithOptionalClientCertificate(), tls::trustIn));
     handshake.setHandshakeTimeoutMillis(waitMax.toMillis());
     channel
         .pipeline()

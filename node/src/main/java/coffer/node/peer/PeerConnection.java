@@ -51,7 +51,7 @@ final class PeerConnection {
     channel.socket().connect(address, timeoutMillis);
     var context = tls.context();
     current = () -> tls.context().equals(context);
-    var engine = context.createSSLEngine(to.host(), to.port());
+    var engine = new RevocableEngine(context.createSSLEngine(to.host(), to.port()), tls::trustIn);
     engine.setUseClientMode(true);
     engine.setSSLParameters(NodeTls.clientParameters());
     secured = new TlsChannel(channel, engine);

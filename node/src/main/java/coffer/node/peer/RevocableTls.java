@@ -36,7 +36,8 @@ public final class RevocableTls extends SSLContextSpi {
 
   private BooleanSupplier checkOf(SSLSession session) {
     var nodeId = NodeTls.peer(session).map(NodeName::node);
-    return () -> nodeId.isPresent() && gate.admits(nodeId.get());
+    var trusted = tls.trustIn(session);
+    return () -> trusted.getAsBoolean() && nodeId.isPresent() && gate.admits(nodeId.get());
   }
 
   @Override

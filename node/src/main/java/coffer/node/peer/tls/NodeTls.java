@@ -6,7 +6,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -118,11 +117,6 @@ public final class NodeTls {
   /** Always the same object. */
   public X509ExtendedTrustManager trustManager() {
     return trust;
-  }
-
-  /** As {@link #trustManager}, but refuses the nodes with these ids. */
-  public X509ExtendedTrustManager trustManagerWithout(Predicate<String> nodeIds) {
-    return trust.without(nodeIds);
   }
 
   /**

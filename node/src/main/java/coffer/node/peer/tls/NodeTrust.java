@@ -8,7 +8,6 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -21,7 +20,6 @@ public final class NodeTrust extends X509ExtendedTrustManager {
   private final String cluster;
   private final Supplier<List<X509Certificate>> authorities;
   private final HandshakeFailures failures;
-  private final Predicate<String> fenced;
   private volatile Verifier verifier;
 
   /** The JDK's trust manager for a list of authorities. */
@@ -45,24 +43,10 @@ public final class NodeTrust extends X509ExtendedTrustManager {
   /** Creates one that follows the authorities through their rotations. */
   NodeTrust(
       Supplier<List<X509Certificate>> authorities, String cluster, HandshakeFailures failures) {
-    this(authorities, cluster, failures, nodeId -> false);
-  }
-
-  private NodeTrust(
-      Supplier<List<X509Certificate>> authorities,
-      String cluster,
-      HandshakeFailures failures,
-      Predicate<String> fenced) {
     this.cluster = cluster;
     this.authorities = authorities;
     this.failures = failures;
     this.verifier = new Verifier(authorities.get());
-    this.fenced = fenced;
-  }
-
-  /** A copy that also refuses the nodes with these ids. */
-  NodeTrust without(Predicate<String> nodeIds) {
-    return new NodeTrust(authorities, cluster, failures, nodeIds);
   }
 
   /** The one of the authorities that has signed the certificate. */
@@ -107,9 +91,6 @@ public final class NodeTrust extends X509ExtendedTrustManager {
     }
     if (dialled) {
       failures.accepted(name.get().node());
-    }
-    if (fenced.test(name.get().node())) {
-      throw new CertificateException("the node is fenced");
     }
   }
 
