@@ -1,0 +1,42 @@
+"""Retries and parallel calls."""
+
+import time
+from collections.abc import Callable, Iterable
+from concurrent.futures import ThreadPoolExecutor
+from typing import TypeVar
+
+T = TypeVar("T")
+R = TypeVar("R")
+
+
+class Failure(Exception):
+    """A request or a step did not succeed. It may succeed later."""
+
+
+class Violation(Exception):
+    """The cluster gave an answer that is wrong at any time, so it is never retried."""
+
+
+def within(seconds: float, attempt: Callable[[], R]) -> R:
+    """Repeats an attempt until it succeeds. When the time is over, it raises the last failure."""
+    deadline = time.monotonic() + seconds
+    while True:
+        try:
+            return attempt()
+        except Failure as failure:
+            if time.monotonic() > deadline:
+                raise Failure(f"after {seconds:g} s, {failure}") from failure
+        time.sleep(min(1, seconds / 2))
+
+
+def succeeds(attempt: Callable[[], object]) -> bool:
+    try:
+        attempt()
+    except Failure:
+        return False
+    return True
+
+
+def in_parallel(call: Callable[[T], R], items: Iterable[T], threads: int = 16) -> list[R]:
+    with ThreadPoolExecutor(threads) as pool:
+        return list(pool.map(call, items))
