@@ -1,6 +1,7 @@
 package coffer.clients;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -17,9 +18,11 @@ import coffer.node.peer.PeerServer;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.peer.tls.NodeName;
 import coffer.node.peer.tls.NodeTls;
+import coffer.node.runtime.Folders;
 import coffer.node.start.ClusterFolder;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -37,9 +40,15 @@ final class RemovedNodesIT {
   private static final byte[] BODY = new byte[300_000];
 
   @Test
-  void removedNodesStayOutAndAStaleMemberReturns(@TempDir Path data) throws Exception {
+  void removedNodesStayOutAndAStaleMemberReturns(@TempDir Path data, @TempDir Path copies)
+      throws Exception {
     try (var cluster = new JoinedNodes(data)) {
       var first = cluster.first();
+      awaitHealthy(first, 1);
+      first.stop();
+      var snapshot = copies.resolve("alone");
+      copy(data, snapshot);
+      first.startAgain();
       var joined = cluster.join(JoinedNodes.ZONE, JoinedNodes.ZONE);
       var stale = joined.getFirst();
       var running = joined.getLast();
@@ -68,7 +77,25 @@ final class RemovedNodesIT {
         assertArrayEquals(
             BODY, s3.getObjectAsBytes(b -> b.bucket("kept").key("object")).asByteArray());
       }
+      assertSnapshotRemovesNobody(first, snapshot, stale);
     }
+  }
+
+  /** The first node is a quorum by itself again, and has no row for the member. */
+  private static void assertSnapshotRemovesNobody(
+      StartedServer first, Path snapshot, StartedServer member) throws Exception {
+    first.stop();
+    Folders.delete(first.data());
+    Files.move(snapshot, first.data());
+    first.startAgain();
+    // Time for the member to ask, and to find that it has no quorum of its own.
+    Thread.sleep(Duration.ofSeconds(5));
+    assertTrue(DataFolder.openUnlocked(member.data()).fenced().isEmpty());
+  }
+
+  private static void copy(Path from, Path to) throws IOException, InterruptedException {
+    assertEquals(
+        0, new ProcessBuilder("cp", "-a", from.toString(), to.toString()).start().waitFor());
   }
 
   private static void awaitHealthy(StartedServer asked, int nodes) {

@@ -78,14 +78,15 @@ final class MemberStart {
         new Refill(opened.parts(), peering)
             .index(() -> opened.index(system, Optional.of(peering.indexSettings())));
     stopWith.accept("index", index);
+    var fenceWatch = new FenceWatch(fence, index, peering.calls(), restart);
+    fenceWatch.requireMember(peering.others());
     var disk = opened.drives(system, false, () -> {});
     stopWith.accept("chunk store", disk);
     var layouts = opened.layouts(index, disk, peering.calls());
     stopWith.accept("layouts", layouts);
     var others = ClusterServices.start(peering, index, disk, layouts, opened);
     stopWith.accept("membership", others);
-    stopWith.accept(
-        "fence", new FenceWatch(fence, index, peering.calls(), restart).start(opened.workers()));
+    stopWith.accept("fence", fenceWatch.start(opened.workers()));
     stopWith.accept("rotation of the root key", rotation);
     rotation.start(index, restart);
     var server = peering.server();
@@ -95,6 +96,7 @@ final class MemberStart {
             fence,
             id -> others.members().byId(id).isPresent(),
             index::lacksMember,
+            () -> index.replicas().getFirst().rows().applied().index(),
             server::hasRefused));
     server.register(
         RecoveryHandler.PATH,

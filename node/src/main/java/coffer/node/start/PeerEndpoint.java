@@ -251,10 +251,10 @@ final class PeerEndpoint implements AutoCloseable {
   /**
    * Learns who is fenced, before this node's logs run. Blocks.
    *
-   * @throws StartException if it is fenced itself, or has been removed
+   * @throws StartException if it is fenced itself
    */
   void requireAdmitted() {
-    fence.learnFrom(others(), calls, self, /* joined= */ folder.place().isPresent());
+    fence.learnFrom(others(), calls, self);
     fence.requireAdmitted();
   }
 

@@ -6,6 +6,7 @@ import coffer.node.config.DataFolder;
 import coffer.node.config.StartException;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
+import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler;
 import coffer.node.peer.PeerServer;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -30,10 +32,8 @@ public final class Fence implements PeerHandler {
   /** Answers with the ids, as JSON. */
   public static final String PATH = "/fenced";
 
-  /** The body of the call from a node whose member row has once been committed. */
-  static final String JOINED = "joined";
-
-  static final String JOINING = "joining";
+  /** The body of the call from a node whose index is not open, and which may not have joined. */
+  static final String STARTING = "starting";
 
   /** Enough for the first handshake of a JVM that starts on a busy machine. */
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -90,36 +90,41 @@ public final class Fence implements PeerHandler {
     folder.saveFenced(ids);
   }
 
+  /** Adds what other nodes know; those that are fenced or do not answer are left out. Blocks. */
+  public void learnFrom(List<Member> others, PeerCalls calls, Member self) {
+    learnFrom(others, calls, self, STARTING);
+  }
+
   /**
-   * Adds what other nodes know; those that are fenced or do not answer are left out. Blocks.
-   *
-   * @param joined whether this node has finished joining, so that a missing row means its removal
+   * @param body see {@link RemovalNotices}
+   * @return whether one of them says that this node has been removed
    */
-  public void learnFrom(List<Member> others, PeerCalls calls, Member self, boolean joined) {
+  boolean learnFrom(List<Member> others, PeerCalls calls, Member self, String body) {
     var answers =
         others.stream()
             .filter(other -> !covers(ids, other))
-            .map(other -> ask(other, calls, joined ? JOINED : JOINING).toCompletableFuture())
+            .map(other -> calls.call(other, PATH, body.getBytes(StandardCharsets.UTF_8), TIMEOUT))
+            .map(call -> call.thenApply(answer -> StatusPage.parse(answer, String[].class)))
             .toList();
     var learned = new HashSet<String>();
-    answers.forEach(answer -> learned.addAll(answer.join()));
+    boolean removed = false;
+    for (var answer : answers) {
+      try {
+        learned.addAll(List.of(answer.toCompletableFuture().join()));
+      } catch (CompletionException failure) {
+        removed |= PeerException.hasStatus(failure, RemovalNotices.REMOVED);
+        if (PeerServer.saysFenced(StageFailure.cause(failure))) {
+          learned.add(self.nodeId());
+        }
+      }
+    }
     if (covers(learned, self)) {
       learned.add(self.nodeId());
     }
     if (!ids.containsAll(learned)) {
       add(learned);
     }
-  }
-
-  private CompletionStage<List<String>> ask(Member other, PeerCalls calls, String standing) {
-    return calls
-        .call(other, PATH, standing.getBytes(StandardCharsets.UTF_8), TIMEOUT)
-        .thenApply(answer -> List.of(StatusPage.parse(answer, String[].class)))
-        .exceptionally(
-            failure ->
-                PeerServer.saysFenced(StageFailure.cause(failure))
-                    ? List.of(folder.nodeId())
-                    : List.of());
+    return removed;
   }
 
   @Override

@@ -1,11 +1,13 @@
 package coffer.node.cluster.recover;
 
 import coffer.node.index.IndexNode;
+import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The task that keeps a running node's {@link Fence} current, by asking one other node at a time.
@@ -14,6 +16,7 @@ import java.util.List;
  * removed it.
  */
 public final class FenceWatch {
+  private static final long OWN_READ_SECONDS_MAX = 2;
 
   private final Fence fence;
   private final IndexNode index;
@@ -35,6 +38,37 @@ public final class FenceWatch {
     return workers.every(Duration.ofSeconds(1), "checking for fenced nodes", this::check);
   }
 
+  /**
+   * Asks all other nodes that answer, before this one serves clients. Blocks.
+   *
+   * @throws coffer.node.config.StartException if it has been removed
+   */
+  public void requireMember(List<Member> others) {
+    ask(others.stream().filter(calls::reachable).toList());
+    fence.requireAdmitted();
+  }
+
+  private void ask(List<Member> others) {
+    var self = index.members().orElseThrow().self();
+    long applied = index.replicas().getFirst().rows().applied().index();
+    if (fence.learnFrom(others, calls, self, Long.toString(applied)) && !quorumLists(self)) {
+      fence.add(List.of(self.nodeId()));
+    }
+  }
+
+  /**
+   * Whether this node's own quorum contradicts a notice of its removal. The notice then comes from
+   * another history, such as that of a first node which was put back to when it was alone.
+   */
+  private boolean quorumLists(Member self) {
+    return index
+        .lacksMember(self.nodeId())
+        .handle((absent, failure) -> failure == null && !absent)
+        .toCompletableFuture()
+        .completeOnTimeout(false, OWN_READ_SECONDS_MAX, TimeUnit.SECONDS)
+        .join();
+  }
+
   private void check() {
     if (fence.refusal().isPresent()) {
       restart.run();
@@ -48,7 +82,7 @@ public final class FenceWatch {
       return;
     }
     turn = (turn + 1) % others.size();
-    fence.learnFrom(List.of(others.get(turn)), calls, self, /* joined= */ true);
+    ask(List.of(others.get(turn)));
     if (index.replicas().getFirst().log().leadership().leader()) {
       others.stream()
           .filter(member -> Fence.covers(fence.ids(), member))

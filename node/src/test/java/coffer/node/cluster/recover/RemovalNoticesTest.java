@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import coffer.node.peer.PeerHandler.Answer;
 import coffer.node.peer.PeerHandler.Call;
-import coffer.node.peer.PeerServer;
 import coffer.node.peer.tls.NodeName;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
@@ -16,26 +15,31 @@ final class RemovalNoticesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "joined, false, absent, true",
-    "joined, true, present, false",
-    "joined, true, no quorum, false",
-    "joining, true, absent, false",
-    "'', false, absent, false",
-    "'', true, absent, true",
-    "'', true, no quorum, false"
+    "0, false, absent, 410",
+    "7, false, absent, 410",
+    "8, true, absent, 200",
+    "7, true, present, 200",
+    "7, true, no quorum, 200",
+    "starting, true, absent, 200",
+    "'', false, absent, 200",
+    "'', true, absent, 403",
+    "'', true, no quorum, 200",
   })
   void onlyAQuorumRemovesANodeThatHasJoined(
-      String body, boolean actsAsMember, String row, boolean told) {
+      String body, boolean actsAsMember, String row, int status) {
     var absent =
         row.equals("no quorum")
             ? CompletableFuture.<Boolean>failedStage(new IllegalStateException(row))
             : CompletableFuture.completedStage(row.equals("absent"));
     var notices =
         new RemovalNotices(
-            _ -> CompletableFuture.completedStage(IDS), _ -> false, _ -> absent, _ -> actsAsMember);
+            _ -> CompletableFuture.completedStage(IDS),
+            _ -> false,
+            _ -> absent,
+            () -> 7,
+            _ -> actsAsMember);
     var call = new Call(new NodeName("c", "z", "n"), "", body.getBytes(StandardCharsets.UTF_8));
-    assertEquals(
-        told ? new Answer.Refused(403, PeerServer.FENCED) : IDS,
-        notices.handle(call).toCompletableFuture().join());
+    var answer = notices.handle(call).toCompletableFuture().join();
+    assertEquals(status, answer instanceof Answer.Refused refused ? refused.status() : 200);
   }
 }
