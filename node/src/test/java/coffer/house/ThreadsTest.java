@@ -53,7 +53,7 @@ final class ThreadsTest {
           "a blocking answer to one request or call",
           """
           AdminApi JobCalls SqsEndpoint ForwardedMessages Webhooks SiteTrial BlobRead Feeds
-          TraceRoutes MembershipHandler Greetings JoinServer CapacityCalls RecoveryHandler
+          TraceRoutes MembershipHandler Greetings JoinServer CapacityCalls RecoveryHandler IndexNode
           RotationMember OwnShare PeerSurvey GroupHistories MembershipChanges Rewrapping ReencryptObject\
           """,
           "the parts of one run or transfer, side by side",
