@@ -26,16 +26,22 @@ public final class ForgedRowException extends CorruptRowException {
 
   /** A value whose code does not match its key. */
   static ForgedRowException changed(byte[] key) {
-    return new ForgedRowException("authentication failed: " + RowName.of(key), key);
+    return new ForgedRowException("authentication failed: " + withoutObjectName(key), key);
   }
 
   /** A value without a code, where all must have one. */
   public static ForgedRowException unbound(byte[] key) {
-    return new ForgedRowException("no authentication code: " + RowName.of(key), key);
+    return new ForgedRowException("no authentication code: " + withoutObjectName(key), key);
   }
 
   /** A log entry whose proof does not match the entry before. */
   public static ForgedRowException entry() {
     return new ForgedRowException("a log entry that this node did not write", new byte[0]);
+  }
+
+  /** The message can become a worker's last error, which the policy for monitoring shows. */
+  private static String withoutObjectName(byte[] key) {
+    var row = RowName.of(key);
+    return row.bucketId().isEmpty() ? row.toString() : row.kind() + " in bucket " + row.bucketId();
   }
 }

@@ -169,5 +169,7 @@ final class UnboundRowsTest {
     }
     assertEquals(1, told.size());
     assertEquals("object 00007 in bucket " + BUCKET, told.getFirst());
+    var refusal = ForgedRowException.unbound(RowKeys.object(BUCKET, "00007"));
+    assertEquals("no authentication code: object in bucket " + BUCKET, refusal.getMessage());
   }
 }
