@@ -1,5 +1,6 @@
 package coffer.node.index.call;
 
+import coffer.kms.envelope.SealedKey;
 import coffer.kms.stage.Reason;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.ObjectRecord;
@@ -54,6 +55,10 @@ import java.util.function.Function;
 public final class IndexCodec {
   private static final int DEPTH_MAX = 32;
   private static final int VERSION = 1;
+
+  /** Leaves room in a reply for the object's row and the lengths of its extents. */
+  private static final int EXTENTS_BYTES_MAX = PeerCalls.BODY_BYTES_MAX - (64 << 10);
+
   private static final ObjectMapper MAPPER = mapper();
   private static final ObjectWriter CALLS = MAPPER.writerFor(Sent.class);
   private static final ObjectWriter REPLIES =
@@ -220,15 +225,43 @@ public final class IndexCodec {
     var row = ObjectRow.of(record);
     var writer = writer().string(record.info().key()).bytes(row.encode());
     writer.number(record.extents().size());
-    record.extents().forEach(each -> writer.bytes(ExtentCodec.encode(each, row.sealedKey())));
+    boolean chained = needsChaining(record.extents(), row.sealedKey());
+    if (chained) {
+      writer.bytes(new byte[0]);
+    }
+    var shared = row.sealedKey();
+    for (var extent : record.extents()) {
+      writer.bytes(ExtentCodec.encode(extent, shared));
+      shared = chained ? Optional.of(extent.sealedKey()) : shared;
+    }
     return writer;
+  }
+
+  /**
+   * Whether each extent must share the sealed key of the one before it, rather than that of the
+   * first. A half re-encrypted object would otherwise repeat its old key thousands of times.
+   * Releases before 0.5.0 cannot read that form, so it is used only where the other is too long.
+   */
+  private static boolean needsChaining(List<Extent> extents, Optional<SealedKey> first) {
+    return extents.size() > 1
+        && !extents.getLast().sealedKey().sameAs(first.orElseThrow())
+        && extents.stream().mapToLong(extent -> ExtentCodec.encode(extent, first).length).sum()
+            > EXTENTS_BYTES_MAX;
   }
 
   private static ObjectRecord object(RowReader reader) {
     var row = ObjectRow.decode(reader.string(), reader.bytes());
     var extents = new ArrayList<Extent>();
+    var shared = row.sealedKey();
+    boolean chained = false;
     for (var left = reader.count(); left > 0; left--) {
-      extents.add(ExtentCodec.decode(reader.bytes(), row.sealedKey()));
+      var encoded = reader.bytes();
+      if (encoded.length == 0 && extents.isEmpty()) {
+        chained = true;
+        encoded = reader.bytes();
+      }
+      extents.add(ExtentCodec.decode(encoded, shared));
+      shared = chained ? Optional.of(extents.getLast().sealedKey()) : shared;
     }
     return row.record(extents);
   }

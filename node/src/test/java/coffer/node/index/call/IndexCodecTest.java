@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.kms.envelope.SealedKey;
 import coffer.kms.ring.KeyRing;
 import coffer.node.index.call.IndexCodec.MalformedCallException;
 import coffer.node.index.log.VoterTerm;
+import coffer.node.index.record.Extent;
 import coffer.node.index.record.Garbage;
 import coffer.node.index.record.Judged;
 import coffer.node.index.record.NewKeys;
@@ -245,6 +247,36 @@ final class IndexCodecTest {
                     object().extents(),
                     true))),
         new IndexReply.Refused("NoSuchKey", "no", Map.of("Key", "k")));
+  }
+
+  @Test
+  void halfReencryptedObjectOfTenThousandPartsFitsIntoAReply() {
+    var old =
+        new SealedKey(
+            SealedKey.Purpose.OBJECT_KEY, "old", Map.of("name", "x".repeat(1024)), new byte[1]);
+    var extents = new Extent[10_000];
+    Arrays.setAll(
+        extents,
+        at ->
+            new Extent(
+                at + 1,
+                9,
+                Samples.id(at),
+                at < 32 ? Samples.SEALED : old,
+                new byte[61],
+                new byte[72],
+                Samples.run(at),
+                "e",
+                Optional.empty(),
+                Samples.NOW));
+    var sent = new IndexReply.Found(Optional.of(Samples.object("k", "e", extents)));
+    var received = (IndexReply.Found) IndexCodec.decodeReply(IndexCodec.encode(sent));
+    for (int at = 0; at < extents.length; at++) {
+      assertTrue(
+          extents[at]
+              .sealedKey()
+              .sameAs(received.object().orElseThrow().extents().get(at).sealedKey()));
+    }
   }
 
   private static List<String> names(Stream<Class<?>> types) {
