@@ -211,7 +211,7 @@ final class RekeyIT {
           () -> admin.follow(RekeyRoutes.REKEY, new RekeyRoutes.Rekey(false), killAtWork));
     }
     server.killAndRestartEmbedded();
-    assertHas(coffer("rekey", "--dry-run"), "dependent: bucket plain", "exit 1");
+    assertHas(coffer("rekey", "--dry-run"), "nothing was changed", "exit 1");
     assertHas(
         coffer("rekey"),
         "continuing the run",

@@ -19,20 +19,20 @@ final class RekeyOutput {
 
   /** Returns only if the node has said that nothing depends on the old material. */
   static <I> void follow(SharedOptions store, AdminRoute<I, RekeyEvent> route, I input) {
-    var last = new AtomicReference<Optional<RekeyEvent>>(Optional.empty());
+    var last = new AtomicReference<@Nullable RekeyEvent>();
     try (var admin = store.admin()) {
       admin.follow(
           route,
           input,
           event -> {
-            last.set(Optional.of(event));
+            last.set(event);
             store.print(event, () -> text(event));
           });
     } catch (AdminException failed) {
-      throw last.get().isEmpty() ? failed : interrupted(failed.getMessage());
+      throw last.get() == null ? failed : interrupted(failed.getMessage());
     }
     var verdict =
-        last.get()
+        Optional.ofNullable(last.get())
             .filter(event -> event.event() == Kind.COMPLETE || event.event() == Kind.INCOMPLETE)
             .orElseThrow(() -> interrupted("the answer was cut off"));
     if (verdict.event() == Kind.INCOMPLETE) {
