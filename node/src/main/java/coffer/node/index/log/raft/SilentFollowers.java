@@ -14,6 +14,9 @@ import java.util.Map;
 final class SilentFollowers {
   private static final Duration RECONNECT_AFTER = Duration.ofSeconds(8);
 
+  /** Long enough for the handshake of a follower that is short of CPU time. */
+  private static final Duration REPEAT_AFTER = Duration.ofSeconds(30);
+
   private final PeerAddresses addresses;
   private final Duration tick;
   private final Map<String, ConditionTimer> timers = new HashMap<>();
@@ -36,16 +39,17 @@ final class SilentFollowers {
                   silent.merge(
                       peer, silence.compareTo(PausedLeader.PAUSE_MAX) > 0, Boolean::logicalAnd));
     }
+    silent.values().removeIf(isSilent -> !isSilent);
     timers.keySet().retainAll(silent.keySet());
-    silent.forEach(
-        (peer, isSilent) -> {
-          var timer =
-              timers.computeIfAbsent(
-                  peer, _ -> new ConditionTimer(System::nanoTime, tick, RECONNECT_AFTER));
-          if (timer.hasLasted(isSilent)) {
-            timer.reset();
-            addresses.reconnect(peer);
-          }
-        });
+    for (var peer : silent.keySet()) {
+      if (timers.computeIfAbsent(peer, _ -> timer(RECONNECT_AFTER)).hasLasted(true)) {
+        timers.put(peer, timer(REPEAT_AFTER));
+        addresses.reconnect(peer);
+      }
+    }
+  }
+
+  private ConditionTimer timer(Duration limit) {
+    return new ConditionTimer(System::nanoTime, tick, limit);
   }
 }
