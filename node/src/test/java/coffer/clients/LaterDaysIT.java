@@ -71,6 +71,7 @@ final class LaterDaysIT {
   void oldFolderGivesBackLostObjectsAndADeadZoneIsRemoved() throws Exception {
     try (var cluster = new JoinedNodes(top.resolve("first"))) {
       var first = cluster.first();
+      awaitHealthy(first, 1);
       var lost = cluster.join(JoinedNodes.ZONE, JoinedNodes.ZONE);
       awaitHealthy(first, 3);
       assertSays(run(first, "layout apply --code 2+1"), "exit 0");
