@@ -40,7 +40,7 @@ final class RemovedNodesIT {
   private static final byte[] BODY = new byte[300_000];
 
   @Test
-  void removedNodesStayOutAndAStaleMemberReturns(@TempDir Path data, @TempDir Path copies)
+  void removedNodesStayOutAndMembersStayIn(@TempDir Path data, @TempDir Path copies)
       throws Exception {
     try (var cluster = new JoinedNodes(data)) {
       var first = cluster.first();
@@ -50,22 +50,24 @@ final class RemovedNodesIT {
       copy(data, snapshot);
       first.startAgain();
       var joined = cluster.join(JoinedNodes.ZONE, JoinedNodes.ZONE);
-      var stale = joined.getFirst();
+      var staying = joined.getFirst();
       var running = joined.getLast();
       awaitHealthy(first, 3);
-      stale.stop();
-      var dead = cluster.join(JoinedNodes.ZONE).getFirst();
-      stale.startAgain();
-      awaitHealthy(stale, 4);
-      try (var s3 = stale.s3()) {
+      try (var s3 = staying.s3()) {
         s3.createBucket(b -> b.bucket("kept"));
         s3.putObject(b -> b.bucket("kept").key("object"), RequestBody.fromBytes(BODY));
       }
 
-      dead.stop();
-      decommission(dead, first);
-      assertCertificateIsUseless(dead, first);
-      assertRefusesToStart(dead);
+      if (Boolean.getBoolean("coffer.long")) {
+        staying.stop();
+        var added = cluster.join(JoinedNodes.ZONE).getFirst();
+        staying.startAgain();
+        awaitHealthy(staying, 4);
+        added.stop();
+        decommission(added, first);
+        awaitHealthy(first, 3);
+        assertRefusesToStart(added);
+      }
 
       decommission(running, running);
       HealthPages.await(() -> listens(running), listening -> !listening);
@@ -73,11 +75,15 @@ final class RemovedNodesIT {
       assertRefusesToStart(running);
 
       awaitHealthy(first, 2);
+      assertCertificateIsUseless(running, first);
+      // As a node that was down at its removal, or that an earlier release has removed.
+      Files.delete(running.data().resolve("fenced"));
+      assertRefusesToStart(running);
       try (var s3 = first.s3()) {
         assertArrayEquals(
             BODY, s3.getObjectAsBytes(b -> b.bucket("kept").key("object")).asByteArray());
       }
-      assertSnapshotRemovesNobody(first, snapshot, stale);
+      assertSnapshotRemovesNobody(first, snapshot, staying);
     }
   }
 
@@ -136,7 +142,6 @@ final class RemovedNodesIT {
     var book = new AddressBook(folder.peers());
     var self = book.byId(id(removed)).orElseThrow().in(Member.State.ACTIVE);
     var called = book.byId(id(member)).orElseThrow();
-    awaitHealthy(member, 3);
     try (var rootKey = RootKeys.open(new RootKeySource.GeneratedFile(), removed.data())) {
       var authority =
           ClusterAuthority.open(ClusterFolder.tls(removed.data()), rootKey, Clock.systemUTC());
