@@ -34,20 +34,29 @@ public final class RevocableTls extends SSLContextSpi {
         new RevocableTls(tls, gate), current.getProvider(), current.getProtocol()) {};
   }
 
-  private BooleanSupplier checkOf(SSLSession session) {
+  private SSLEngine revocable(SSLEngine engine) {
+    return new RevocableEngine(engine, session -> checkOf(session, engine));
+  }
+
+  private BooleanSupplier checkOf(SSLSession session, SSLEngine engine) {
     var nodeId = NodeTls.peer(session).map(NodeName::node);
     var trusted = tls.trustIn(session);
-    return () -> trusted.getAsBoolean() && nodeId.isPresent() && gate.admits(nodeId.get());
+    BooleanSupplier kept = engine.getUseClientMode() ? () -> true : tls.untilReconnect();
+    return () ->
+        trusted.getAsBoolean()
+            && kept.getAsBoolean()
+            && nodeId.isPresent()
+            && gate.admits(nodeId.get());
   }
 
   @Override
   protected SSLEngine engineCreateSSLEngine() {
-    return new RevocableEngine(tls.context().createSSLEngine(), this::checkOf);
+    return revocable(tls.context().createSSLEngine());
   }
 
   @Override
   protected SSLEngine engineCreateSSLEngine(String host, int port) {
-    return new RevocableEngine(tls.context().createSSLEngine(host, port), this::checkOf);
+    return revocable(tls.context().createSSLEngine(host, port));
   }
 
   @Override

@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 
 /** The wiring of the certificate authority's rotation and health. */
 final class NodeAuthority {
-  private static final Duration DRAIN = Duration.ofSeconds(3);
+  private static final Duration DRAIN = Duration.ofSeconds(2);
 
   private record Alone(Member self) implements Members {
     @Override

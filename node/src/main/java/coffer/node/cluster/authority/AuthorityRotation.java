@@ -32,7 +32,7 @@ public final class AuthorityRotation {
    *
    * @param local gives nothing on a standalone node that has never had an authority
    * @param requireCurrentMembers throws unless this node knows all members, and all can take part
-   * @param drain the time in which calls on connections with old certificates can end
+   * @param drain the time for each member in which connections with old certificates are replaced
    */
   public AuthorityRotation(
       Supplier<Optional<RotationMember>> local,
@@ -147,7 +147,11 @@ public final class AuthorityRotation {
       // A node that switched early may have connected again to one that had not. The repeated step
       // replaces those connections too, so that the retirement interrupts no call.
       require(self, members, RotationStep.of(Kind.SWITCH, fingerprint));
-      awaitDrain();
+      // A leader that lost the connections to all its followers at once could lose its quorum.
+      for (var member : members) {
+        require(self, List.of(member), RotationStep.of(Kind.RECONNECT, fingerprint));
+        awaitDrain();
+      }
     }
     require(self, members, RotationStep.of(Kind.RETIRE, fingerprint));
     // The final report must include a node that has joined meanwhile.

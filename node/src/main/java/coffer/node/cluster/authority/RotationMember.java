@@ -122,6 +122,7 @@ public final class RotationMember implements PeerHandler {
       case PREPARE ->
           fileChanges.accept(() -> authority.prepare(Base64.getDecoder().decode(step.authority())));
       case SWITCH -> fileChanges.accept(() -> authority.switchTo(step.authority()));
+      case RECONNECT -> authority.requestReconnect();
       case RETIRE -> fileChanges.accept(() -> authority.retireBefore(step.authority()));
     }
     return new AuthorityReport.Node(

@@ -20,6 +20,8 @@ record RotationStep(Kind kind, String authority, List<String> recipients) {
     PREPARE,
     /** Shows certificates of the new authority, and replaces the connections for calls. */
     SWITCH,
+    /** Makes the other nodes replace their Raft and Pekko connections to this one. */
+    RECONNECT,
     /** Deletes the old authority, and closes the connections that rely on it. */
     RETIRE
   }

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.slf4j.Logger;
@@ -77,6 +78,7 @@ public final class ClusterAuthority {
   private final Clock clock;
   private final SecureRandom random = new SecureRandom();
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+  private final AtomicInteger reconnects = new AtomicInteger();
   private volatile AuthoritySet authorities;
 
   private ClusterAuthority(
@@ -221,6 +223,17 @@ public final class ClusterAuthority {
   /** Issues certificates from the prepared authority, which all nodes must trust by now. */
   public void switchTo(String fingerprint) {
     change(present -> present.switchTo(fingerprint));
+  }
+
+  /**
+   * Ends the incoming connections of Raft and Pekko, which never show a new certificate otherwise.
+   */
+  public void requestReconnect() {
+    reconnects.incrementAndGet();
+  }
+
+  int reconnects() {
+    return reconnects.get();
   }
 
   /** Deletes the predecessor of the authority to which all nodes have switched. */

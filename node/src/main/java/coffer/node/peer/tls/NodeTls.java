@@ -95,6 +95,12 @@ public final class NodeTls {
     key.onInvalid(listener);
   }
 
+  /** Returns a test that is true until the next {@link ClusterAuthority#requestReconnect}. */
+  public BooleanSupplier untilReconnect() {
+    int before = authority.reconnects();
+    return () -> authority.reconnects() == before;
+  }
+
   public HandshakeFailures failures() {
     return failures;
   }
