@@ -16,8 +16,10 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -79,6 +81,10 @@ public final class ClusterAuthority {
   private final SecureRandom random = new SecureRandom();
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private final AtomicInteger reconnects = new AtomicInteger();
+
+  /** By file name, the identity that was last returned, whose key is known to match. */
+  private final Map<String, TlsIdentity> verified = new HashMap<>();
+
   private volatile AuthoritySet authorities;
 
   private ClusterAuthority(
@@ -316,14 +322,20 @@ public final class ClusterAuthority {
   private synchronized TlsIdentity current(
       String file, String commonName, Set<SubjectName> names, KeyPurposeId[] purposes) {
     Instant now = clock.instant();
-    return files
-        .read(file)
-        .filter(identity -> !identity.renewalDue(now))
-        .filter(identity -> identity.chain().getLast().equals(certificate()))
-        .filter(identity -> SubjectName.of(identity.certificate()).equals(names))
-        // A crash during a renewal leaves the new key beside the old certificate.
-        .filter(identity -> AuthorityKey.belongsTo(identity.certificate(), identity.key()))
-        .orElseGet(() -> issue(file, commonName, names, purposes, now));
+    var current =
+        files
+            .read(file)
+            .filter(identity -> !identity.renewalDue(now))
+            .filter(identity -> identity.chain().getLast().equals(certificate()))
+            .filter(identity -> SubjectName.of(identity.certificate()).equals(names))
+            // A crash during a renewal leaves the new key beside the old certificate.
+            .filter(
+                identity ->
+                    identity.equals(verified.get(file))
+                        || AuthorityKey.belongsTo(identity.certificate(), identity.key()))
+            .orElseGet(() -> issue(file, commonName, names, purposes, now));
+    verified.put(file, current);
+    return current;
   }
 
   private TlsIdentity issue(
