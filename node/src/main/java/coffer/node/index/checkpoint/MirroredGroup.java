@@ -7,6 +7,7 @@ import coffer.node.index.log.LogApplier;
 import coffer.node.index.log.ReplicatedLog;
 import coffer.node.index.log.standalone.StandaloneLog;
 import coffer.node.runtime.Folders;
+import coffer.node.runtime.rocksdb.RowFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -79,7 +80,7 @@ public final class MirroredGroup {
     try {
       checkpoint(checkpoint);
       for (var file : Folders.list(checkpoint)) {
-        if (TableCopy.isTable(file) && !TableCopy.isIntact(file)) {
+        if (RowFiles.holdsRows(file) && !RowFiles.isIntact(file)) {
           throw new IOException(rows.directory().resolve(file.getFileName()) + " is damaged");
         }
       }

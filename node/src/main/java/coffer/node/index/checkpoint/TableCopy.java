@@ -4,7 +4,6 @@ import coffer.kms.durable.DurableFile;
 import coffer.kms.stage.Reason;
 import coffer.node.index.database.FolderSwap;
 import coffer.node.runtime.Folders;
-import coffer.node.runtime.rocksdb.BlobFile;
 import coffer.node.runtime.rocksdb.RowFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -15,7 +14,6 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
-import org.rocksdb.RocksDBException;
 
 /**
  * The replacement of a mirror's database by a checkpoint, atomically under a crash. Tables and blob
@@ -74,7 +72,7 @@ public record TableCopy(boolean verifiesKept, Step proceed) {
     var files = ofSource(() -> Folders.list(source));
     for (var file : files) {
       var name = file.getFileName().toString();
-      if (isTable(file)) {
+      if (RowFiles.holdsRows(file)) {
         stageTable(file, target.resolve(name), staged.resolve(name));
       } else if (name.matches("CURRENT|(MANIFEST|OPTIONS)-\\d+|\\d+\\.log")) {
         copy(file, staged.resolve(name));
@@ -92,14 +90,10 @@ public record TableCopy(boolean verifiesKept, Step proceed) {
   public void verify(Path database) throws IOException {
     for (var file : Folders.list(database)) {
       proceed.run();
-      if (isTable(file) && !isIntact(file)) {
+      if (RowFiles.holdsRows(file) && !RowFiles.isIntact(file)) {
         throw new IOException(file + " is damaged");
       }
     }
-  }
-
-  static boolean isTable(Path file) {
-    return BlobFile.is(file) || file.toString().endsWith(".sst");
   }
 
   private void stageTable(Path file, Path before, Path staged) throws IOException {
@@ -108,25 +102,16 @@ public record TableCopy(boolean verifiesKept, Step proceed) {
     if (Files.exists(before)
         && Files.size(before) == original.size()
         && Files.getLastModifiedTime(before).toMillis() == original.lastModifiedTime().toMillis()
-        && (!verifiesKept || isIntact(before))) {
+        && (!verifiesKept || RowFiles.isIntact(before))) {
       Folders.link(staged, before);
       return;
     }
     copy(file, staged);
     Files.setLastModifiedTime(staged, original.lastModifiedTime());
-    if (!isIntact(staged)) {
-      throw isIntact(file)
+    if (!RowFiles.isIntact(staged)) {
+      throw RowFiles.isIntact(file)
           ? new IOException(staged + " differs from what was written")
           : new SourceException(new IOException(file + " is damaged"));
-    }
-  }
-
-  static boolean isIntact(Path table) {
-    try {
-      RowFiles.verify(table);
-      return true;
-    } catch (RocksDBException damaged) {
-      return false;
     }
   }
 

@@ -1,6 +1,7 @@
 package coffer.node.runtime.rocksdb;
 
 import coffer.kms.durable.DurableFile;
+import coffer.node.runtime.DamagedFile;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
@@ -75,6 +77,21 @@ public final class BlobFile {
     } catch (EOFException cut) {
       return false;
     }
+  }
+
+  /** Reads the value at an offset, unless its record is missing or damaged. */
+  static Optional<byte[]> value(Path file, byte[] key, long offset, int length) throws IOException {
+    if (Files.notExists(file)) {
+      return Optional.empty();
+    }
+    int before = Integer.BYTES + key.length;
+    var stored = new DamagedFile(file).read(offset - before, before + length);
+    var crc = new CRC32C();
+    crc.update(key);
+    crc.update(stored, before, length);
+    return masked(crc) == ByteBuffer.wrap(stored).order(ByteOrder.LITTLE_ENDIAN).getInt()
+        ? Optional.of(Arrays.copyOfRange(stored, before, stored.length))
+        : Optional.empty();
   }
 
   /** The present value of a key. */
@@ -214,7 +231,7 @@ public final class BlobFile {
     return masked(crc);
   }
 
-  private static int masked(CRC32C crc) {
+  static int masked(CRC32C crc) {
     return Integer.rotateRight((int) crc.getValue(), 15) + MASK;
   }
 }

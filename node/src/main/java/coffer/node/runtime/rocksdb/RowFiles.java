@@ -13,6 +13,21 @@ import org.rocksdb.Status;
 public final class RowFiles {
   private RowFiles() {}
 
+  /** Whether a file of a database's folder is a table or a blob file, by its name. */
+  public static boolean holdsRows(Path file) {
+    return BlobFile.is(file) || file.toString().endsWith(".sst");
+  }
+
+  /** Whether such a file can be read, and all its checksums are right. */
+  public static boolean isIntact(Path file) {
+    try {
+      verify(file);
+      return true;
+    } catch (RocksDBException damaged) {
+      return false;
+    }
+  }
+
   /** Verifies all checksums of a file, bypassing the database's caches. */
   public static void verify(Path file) throws RocksDBException {
     if (BlobFile.is(file)) {

@@ -9,6 +9,7 @@ import coffer.node.index.log.LogPosition;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.runtime.Folders;
+import coffer.node.runtime.rocksdb.RowFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +50,7 @@ final class TableCopyTest {
   }
 
   private Path firstTable() throws IOException {
-    return Folders.list(mirror()).stream().filter(TableCopy::isTable).findFirst().orElseThrow();
+    return Folders.list(mirror()).stream().filter(RowFiles::holdsRows).findFirst().orElseThrow();
   }
 
   @Test
@@ -67,9 +68,9 @@ final class TableCopyTest {
     var bytes = Files.readAllBytes(table);
     bytes[5] ^= 1;
     Files.setLastModifiedTime(Files.write(table, bytes), time);
-    assertFalse(TableCopy.isIntact(table));
+    assertFalse(RowFiles.isIntact(table));
     new TableCopy(true, () -> {}).run(checkpoint(2), mirror());
-    assertTrue(TableCopy.isIntact(table));
+    assertTrue(RowFiles.isIntact(table));
   }
 
   @Test
