@@ -76,6 +76,7 @@ import {session} from './session.js';
  * @property {{degraded: number | null, unavailable: number | null, lost: number | null}} [blobs] null while unknown
  * @property {Backlog[]} [backlogs]
  * @property {CanFail} [canFail]
+ * @property {{id: string, millis: number}} [lastBackup]
  * @property {Layout | null} [layout]
  */
 

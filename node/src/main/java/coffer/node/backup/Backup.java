@@ -20,7 +20,9 @@ import coffer.node.backup.service.NodeCall;
 import coffer.node.backup.service.NodeCall.Description;
 import coffer.node.backup.service.NodeCall.Frozen;
 import coffer.node.backup.service.NodeCall.SavedFile;
+import coffer.node.index.LastBackup;
 import coffer.node.runtime.pace.Heartbeat;
+import coffer.node.runtime.rocksdb.RowFiles;
 import coffer.node.runtime.scratch.Scratch;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -49,8 +51,15 @@ import java.util.function.Consumer;
 public final class Backup {
   private static final String TABLE = ".sst";
 
-  /** A file of RocksDB with long values of tables; it never changes either. */
-  private static final String VALUES = ".blob";
+  /** How often a backup begins again because a node's index was damaged. */
+  private static final int RESTARTS_MAX = 4;
+
+  /** A node's index is damaged, and another node has the same rows. */
+  private static final class OtherNodeException extends IOException {
+    OtherNodeException(String message) {
+      super(message);
+    }
+  }
 
   private static final DateTimeFormatter ID =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
@@ -93,6 +102,21 @@ public final class Backup {
   public static Manifest run(
       Path data, BackupPlace place, long bytesPerSecond, Clock clock, Consumer<String> progress)
       throws IOException {
+    for (int restarts = 0; ; restarts++) {
+      try {
+        return attempt(data, place, bytesPerSecond, clock, progress);
+      } catch (OtherNodeException damaged) {
+        if (restarts == RESTARTS_MAX) {
+          throw damaged;
+        }
+        progress.accept(damaged.getMessage() + ": taking the index of another node");
+      }
+    }
+  }
+
+  private static Manifest attempt(
+      Path data, BackupPlace place, long bytesPerSecond, Clock clock, Consumer<String> progress)
+      throws IOException {
     try (var node = NodeConnection.open(data)) {
       var about = node.call(new NodeCall.Describe(), Description.class);
       PlaceOwner.require(place, about.cluster());
@@ -111,6 +135,9 @@ public final class Backup {
         made.write(
             place, digest -> node.call(new NodeCall.Seal(digest, about.rootKey()), String.class));
         Copied.in(place).clear();
+        if (made.wasComplete() && about.checksIndex()) {
+          node.call(new NodeCall.Succeeded(new LastBackup(made.id(), made.time().toEpochMilli())));
+        }
         backup.nameUnread(made, progress);
         return made;
       }
@@ -118,10 +145,10 @@ public final class Backup {
   }
 
   private void nameUnread(Manifest made, Consumer<String> progress) {
-    if (made.missing().isEmpty()) {
+    if (made.wasComplete()) {
       return;
     }
-    try (var saved = new SavedGroups(files, node)) {
+    try (var saved = new SavedGroups(files, node, Optional.of(progress))) {
       saved.forEachAffected(
           made.groups(),
           made.neverCopied(files),
@@ -146,7 +173,7 @@ public final class Backup {
       var groups = new ArrayList<Group>();
       var heartbeat = new Heartbeat(progress);
       for (int at = 0; at < frozen.size(); at++) {
-        groups.add(copy(about.groups().get(at), frozen.get(at), blobs, heartbeat));
+        groups.add(copy(about.groups().get(at), frozen.get(at), blobs, heartbeat, progress));
       }
       blobs.finish();
       var missing = blobs.missing();
@@ -250,7 +277,8 @@ public final class Backup {
     }
   }
 
-  private Group copy(String group, Frozen frozen, BlobCopy blobs, Heartbeat heartbeat)
+  private Group copy(
+      String group, Frozen frozen, BlobCopy blobs, Heartbeat heartbeat, Consumer<String> progress)
       throws IOException {
     var copies = new ArrayList<StoredFile>();
     for (var file : frozen.files()) {
@@ -259,23 +287,67 @@ public final class Backup {
               "index files copied so far: %,d of %,d (%s)"
                   .formatted(copies.size(), frozen.files().size(), group));
       var known = Optional.ofNullable(before.get(group + " " + file.source()));
-      var copy =
-          known.filter(this::isSound).isPresent()
-              ? known.get()
-              : write(file, known, stored -> encrypted(group, file, stored));
+      boolean holdsRows = RowFiles.holdsRows(Path.of(file.name()));
+      // A table that was damaged, or that an earlier release saved without a check, is read again.
+      var trusted = known.filter(old -> !holdsRows || Boolean.TRUE.equals(old.intact()));
+      StoredFile copy;
+      if (trusted.filter(this::isSound).isPresent()) {
+        copy = trusted.get();
+      } else if (holdsRows) {
+        copy = writeChecked(group, file, known, progress);
+      } else {
+        copy =
+            write(
+                file,
+                known,
+                stored -> encrypted(new NodeFile(node, job, group, file, pace), stored));
+      }
       var list = known.map(StoredFile::blobs);
-      if (known.isPresent() && (list.isEmpty() || hasAll(list.get(), blobs))) {
+      if (trusted.isPresent() && (list.isEmpty() || hasAll(list.get(), blobs))) {
         copy = copy.with(list.orElse(null));
       } else if (file.name().endsWith(TABLE)) {
         copy = withBlobs(group, copy, list, blobs);
       }
-      if ((file.name().endsWith(TABLE) || file.name().endsWith(VALUES))
-          && !known.equals(Optional.of(copy))) {
+      if (holdsRows && !known.equals(Optional.of(copy))) {
         Copied.in(place).add(new Copied(about.rootKey(), group, copy));
       }
       copies.add(copy);
     }
     return new Group(group, copies);
+  }
+
+  /**
+   * Checks the very bytes that it saves. A damaged file is saved only if there is no better copy.
+   */
+  private StoredFile writeChecked(
+      String group, SavedFile file, Optional<StoredFile> known, Consumer<String> progress)
+      throws IOException {
+    var source = new NodeFile(node, job, group, file, pace);
+    var local = files.scratch().folder().resolve(Path.of(file.name()).getFileName());
+    try {
+      fetch(source, local);
+      boolean intact = RowFiles.isIntact(local);
+      if (!intact && about.checksIndex()) {
+        var damage = file.name() + " in the index of " + group + " is damaged";
+        switch (node.call(
+            new NodeCall.ReportDamage(job, group, file.name()), NodeCall.Replacement.class)) {
+          case OTHER_NODE -> throw new OtherNodeException(damage);
+          case NONE -> progress.accept(damage + ", and the store has no other copy");
+          case SAME_FILE -> {
+            progress.accept(damage + ": taking another copy");
+            fetch(source, local);
+            intact = RowFiles.isIntact(local);
+          }
+        }
+      }
+      try (var channel = FileChannel.open(local)) {
+        return write(
+                file, known, stored -> encrypted(BlobList.content(channel, file.bytes()), stored))
+            .checked(intact);
+      }
+    } finally {
+      Files.deleteIfExists(local);
+    }
   }
 
   private boolean isSound(StoredFile file) {
@@ -332,9 +404,8 @@ public final class Backup {
     }
   }
 
-  private Content encrypted(String group, SavedFile file, String stored) throws IOException {
-    return new FileCipher(node.fileKey(stored))
-        .encrypted(new NodeFile(node, job, group, file, pace));
+  private Content encrypted(Content plain, String stored) throws IOException {
+    return new FileCipher(node.fileKey(stored)).encrypted(plain);
   }
 
   /** The content of a file, which depends on its name in the place. */

@@ -14,6 +14,12 @@ public interface BackupKeys extends AutoCloseable {
   /** The key of a file, by its name in the place. */
   byte[] fileKey(String stored) throws IOException;
 
+  /** The key of the authentication codes of a group's rows. */
+  byte[] rowKey(String group) throws IOException;
+
+  /** The seal that a manifest with this digest must have. */
+  String seal(String digest) throws IOException;
+
   @Override
   default void close() throws IOException {}
 
@@ -25,7 +31,7 @@ public interface BackupKeys extends AutoCloseable {
     }
     try (var node = found.get()) {
       var about = node.call(new NodeCall.Describe(), Description.class);
-      return about.has(manifest.rootKey())
+      return about.checksIndex() && about.has(manifest.rootKey())
           ? Optional.of(node.again().reading(manifest))
           : Optional.empty();
     } catch (IOException stopped) {
@@ -41,6 +47,16 @@ public interface BackupKeys extends AutoCloseable {
       @Override
       public byte[] fileKey(String stored) {
         return new NodeSecrets(rootKey).fileKey(stored);
+      }
+
+      @Override
+      public byte[] rowKey(String group) {
+        return new NodeSecrets(rootKey).rowKey(group);
+      }
+
+      @Override
+      public String seal(String digest) {
+        return new NodeSecrets(rootKey).seal(digest);
       }
 
       @Override

@@ -104,6 +104,16 @@ public final class NodeConnection implements BackupKeys {
   }
 
   @Override
+  public byte[] rowKey(String group) throws IOException {
+    return call(new NodeCall.RowKey(group, rootKey));
+  }
+
+  @Override
+  public String seal(String digest) throws IOException {
+    return call(new NodeCall.Seal(digest, rootKey), String.class);
+  }
+
+  @Override
   public void close() throws IOException {
     socket.close();
   }

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The deletion of old backups, and of the files that no other needs, finished or not. Interrupted,
@@ -38,8 +39,12 @@ public final class Prune {
 
   private long deletedBytes;
 
-  /** What was deleted. */
-  public record Result(List<String> backups, int left, long bytes) {}
+  /**
+   * What was deleted.
+   *
+   * @param lastSound a backup that was due, but stays because no later one is sound
+   */
+  public record Result(List<String> backups, int left, long bytes, @Nullable String lastSound) {}
 
   private Prune(PlaceFiles files) {
     this.place = files.place();
@@ -91,7 +96,7 @@ public final class Prune {
       if (ids.isEmpty()) {
         // The next backup goes on with what an interrupted one has copied.
         place.clean();
-        return new Result(List.of(), 0, 0);
+        return new Result(List.of(), 0, 0, null);
       }
       // Not read, so that a damaged one can go.
       var due = new TreeSet<>(due(ids, keep, Optional.empty(), id -> Instant.MAX, clock.instant()));
@@ -105,6 +110,10 @@ public final class Prune {
       due.addAll(due(List.copyOf(made.keySet()), Optional.empty(), older, time, clock.instant()));
       made.keySet().removeAll(due);
       var prune = new Prune(new PlaceFiles(place, scratch));
+      var lastSound = SoundBackups.toKeep(prune.files, made.navigableKeySet(), due);
+      if (lastSound.isPresent()) {
+        made.put(lastSound.get(), Manifest.of(place, lastSound.get()).time());
+      }
       for (var id : made.keySet()) {
         prune.keep(Manifest.of(place, id));
       }
@@ -113,6 +122,7 @@ public final class Prune {
       if (!due.isEmpty()) {
         prune.requireRestorable(Manifest.of(place, made.lastKey()), packs);
       }
+      lastSound.ifPresent(due::remove);
       // Reading a large place takes long.
       lock.requireHeld();
       for (var id : due) {
@@ -122,7 +132,7 @@ public final class Prune {
       prune.deletedBytes += packs.delete(lock, prune.never);
       prune.files.now().dropStaleFindings();
       place.clean();
-      return new Result(List.copyOf(due), made.size(), prune.deletedBytes);
+      return new Result(List.copyOf(due), made.size(), prune.deletedBytes, lastSound.orElse(null));
     }
   }
 

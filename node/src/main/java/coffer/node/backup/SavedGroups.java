@@ -1,5 +1,6 @@
 package coffer.node.backup;
 
+import coffer.kms.stage.Reason;
 import coffer.node.backup.format.BlobIds;
 import coffer.node.backup.format.FileCipher;
 import coffer.node.backup.format.Manifest;
@@ -10,6 +11,9 @@ import coffer.node.backup.place.PlaceFiles;
 import coffer.node.config.DataFolder;
 import coffer.node.index.SavedIndex;
 import coffer.node.index.SavedName;
+import coffer.node.index.salvage.Salvage;
+import coffer.node.runtime.rocksdb.DamagedDatabase;
+import coffer.node.runtime.rocksdb.RowFiles;
 import coffer.node.runtime.scratch.Scratch;
 import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.BucketNames;
@@ -26,6 +30,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The index of a backup, decrypted in a temporary folder, where it can be read. */
@@ -37,6 +42,8 @@ public final class SavedGroups implements AutoCloseable {
   private final Scratch scratch;
   private final Map<String, SavedIndex> opened = new HashMap<>();
   private final List<Path> folders = new ArrayList<>();
+  private final Map<String, Salvage.Result> salvaged = new HashMap<>();
+  private final Optional<Consumer<String>> losses;
 
   /** A file of the backup is not as it was written, so that trying again is of no use. */
   public static final class DamagedFileException extends IOException {
@@ -45,7 +52,12 @@ public final class SavedGroups implements AutoCloseable {
     }
   }
 
-  public SavedGroups(PlaceFiles files, BackupKeys keys) {
+  /**
+   * @param losses if present, a damaged index is salvaged, and this receives what was lost.
+   *     Otherwise it is refused with a {@link DamagedFileException}.
+   */
+  public SavedGroups(PlaceFiles files, BackupKeys keys, Optional<Consumer<String>> losses) {
+    this.losses = losses;
     this.place = files.place();
     this.scratch = files.scratch();
     this.keys = keys;
@@ -87,7 +99,16 @@ public final class SavedGroups implements AutoCloseable {
             .orElseThrow(() -> new IOException("the backup has no group " + name)));
   }
 
-  /** The rows of a group, open until this is closed; fails when a file is missing or damaged. */
+  /** What a group that has been opened has lost to damage of its index. */
+  public Salvage.Result salvaged(String group) {
+    return salvaged.getOrDefault(group, Salvage.Result.NO_LOSS);
+  }
+
+  boolean wasDamaged(Group group) {
+    return salvaged.containsKey(group.name());
+  }
+
+  /** The rows of a group, which stay open until this is closed. */
   SavedIndex index(Group group) throws IOException {
     var index = opened.get(group.name());
     if (index == null) {
@@ -98,24 +119,62 @@ public final class SavedGroups implements AutoCloseable {
   }
 
   private SavedIndex open(Group group) throws IOException {
-    var database = Files.createTempDirectory(scratch.folder(), "group-");
-    folders.add(database);
+    var database = newFolder();
+    var damage = new ArrayList<String>();
     for (var file : group.files()) {
-      var copy = database.resolve(file.name() + ".encrypted");
-      try (var out = Files.newOutputStream(copy)) {
-        verify(place, file, out);
-      } catch (FileNotFoundException | DamagedFileException lost) {
-        throw new DamagedFileException(
-            "the index of " + group.name() + " is lost, since " + lost.getMessage());
+      decrypt(file, database.resolve(file.name())).ifPresent(damage::add);
+    }
+    if (damage.isEmpty()) {
+      if (DamagedDatabase.listsAllTables(database)) {
+        return new SavedIndex(database);
       }
+      damage.add("RocksDB's manifest was damaged before the backup");
+    }
+    if (losses.isEmpty()) {
+      throw new DamagedFileException(
+          "the index of %s is damaged: %s. --backup selects another backup, and --skip-damaged restores what is intact"
+              .formatted(group.name(), damage.getFirst()));
+    }
+    losses.get().accept("salvaging the index of " + group.name() + ": " + damage.getFirst());
+    var rest = newFolder();
+    salvaged.put(group.name(), Salvage.run(database, rest, scratch, losses.get()));
+    DataFolder.delete(database);
+    return new SavedIndex(rest);
+  }
+
+  private Path newFolder() throws IOException {
+    folders.add(Files.createTempDirectory(scratch.folder(), "group-"));
+    return folders.getLast();
+  }
+
+  /**
+   * Decrypts a file, and returns what is wrong with it. Of a damaged table it keeps what it can
+   * get. Any other damaged file is left out, since a salvage does not need it.
+   */
+  private Optional<String> decrypt(StoredFile file, Path plain) throws IOException {
+    var copy = plain.resolveSibling("encrypted");
+    Optional<String> damage = Optional.empty();
+    try (var out = Files.newOutputStream(copy)) {
+      verify(place, file, out);
+    } catch (FileNotFoundException | DamagedFileException lost) {
+      damage = Optional.of(Reason.of(lost));
+    }
+    boolean holdsRows = RowFiles.holdsRows(plain);
+    if (damage.isEmpty() || holdsRows) {
       var cipher = new FileCipher(keys.fileKey(file.stored()));
       try (var in = new BufferedInputStream(Files.newInputStream(copy));
-          var out = Files.newOutputStream(database.resolve(file.name()))) {
-        cipher.decrypt(in, out);
+          var out = Files.newOutputStream(plain)) {
+        if (damage.isEmpty()) {
+          cipher.decrypt(in, out);
+        } else {
+          cipher.decryptUnchecked(in, file.bytes(), out);
+        }
       }
-      Files.delete(copy);
     }
-    return new SavedIndex(database);
+    Files.delete(copy);
+    return damage.isEmpty() && holdsRows && !RowFiles.isIntact(plain)
+        ? Optional.of(file.name() + " was damaged before the backup")
+        : damage;
   }
 
   /**
@@ -134,13 +193,22 @@ public final class SavedGroups implements AutoCloseable {
     var digest = Hashes.sha256();
     var buffer = new byte[BUFFER_BYTES];
     long length = 0;
-    for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+    for (int read = read(in, buffer, name); read >= 0; read = read(in, buffer, name)) {
       digest.update(buffer, 0, read);
       to.write(buffer, 0, read);
       length += read;
     }
     if (length != bytes || !HexFormat.of().formatHex(digest.digest()).equals(sha256)) {
       throw new DamagedFileException(name + " is damaged");
+    }
+  }
+
+  private static int read(InputStream in, byte[] buffer, String name) throws IOException {
+    try {
+      return in.read(buffer);
+    } catch (IOException unreadable) {
+      PlaceFiles.requireDamage(unreadable);
+      throw new DamagedFileException(name + " cannot be read: " + Reason.of(unreadable));
     }
   }
 

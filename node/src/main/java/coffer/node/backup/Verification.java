@@ -11,6 +11,7 @@ import coffer.node.backup.format.PlaceLock;
 import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.place.PlaceFiles;
 import coffer.node.backup.resume.VerifiedFiles;
+import coffer.node.index.SavedIndex;
 import coffer.node.runtime.Count;
 import coffer.node.runtime.scratch.Scratch;
 import coffer.node.runtime.scratch.ScratchTable;
@@ -26,9 +27,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * The check of whole backups, without a node and without the root key: reads every file, compares
- * it with its digest, and looks for a blob of every object. Damage is noted in the place, so that
- * the next backup does not build on it. The seal of the manifest is verified by a restore. Files
+ * The check of whole backups. It reads every file, compares it with its digest, and looks for a
+ * blob of every object. With the root key it also opens each index, and authenticates it as a
+ * restore does. Damage is noted in the place, so that the next backup does not build on it. Files
  * that an interrupted check has {@linkplain VerifiedFiles found whole} are not read again.
  */
 public final class Verification {
@@ -55,8 +56,10 @@ public final class Verification {
    * What was found.
    *
    * @param problems a sentence for each, or for the first thousand
+   * @param unopened the backups whose index could not be checked, for want of their root key
    */
-  public record Result(int backups, long blobs, long bytes, List<String> problems) {}
+  public record Result(
+      int backups, long blobs, long bytes, List<String> problems, List<String> unopened) {}
 
   private Verification(PlaceFiles files, Clock clock, Consumer<String> report) throws IOException {
     this.place = files.place();
@@ -81,7 +84,7 @@ public final class Verification {
   /**
    * As {@link #run(BackupPlace, List, Clock)}, and names the objects that backups have lost.
    *
-   * @param keys asked only for a backup that lacks blobs
+   * @param keys gives those of a backup, if they can be found
    * @param report receives each problem, each such object, and damage that does no harm
    */
   public static Result run(
@@ -104,14 +107,22 @@ public final class Verification {
         check.verifyIndex(id).ifPresent(manifest -> readable.add(id));
       }
       check.verifyPacks();
-      if (check.found.size() < check.wanted.size()) {
-        for (var id : readable) {
-          check.reportLost(Manifest.of(place, id), keys);
+      var unopened = new ArrayList<String>();
+      for (var id : readable) {
+        var sealed = Manifest.read(place, id);
+        var lost = check.reportLost(sealed.manifest());
+        try (var opened = keys.apply(sealed.manifest()).orElse(null)) {
+          if (opened == null) {
+            unopened.add(id);
+          } else {
+            check.readAsRestore(sealed, opened, lost);
+          }
         }
       }
       lock.requireHeld();
       check.earlier.end();
-      return new Result(ids.size(), check.wanted.size(), check.bytes, List.copyOf(check.problems));
+      return new Result(
+          ids.size(), check.wanted.size(), check.bytes, List.copyOf(check.problems), unopened);
     }
   }
 
@@ -132,13 +143,12 @@ public final class Verification {
       return Optional.empty();
     }
     for (var group : manifest.groups()) {
-      var buckets =
-          group.name().equals(Manifest.REGION)
-              ? "all buckets"
-              : "the directory buckets of " + group.name();
+      var damagedIndex = "backup %s has a damaged index of %s: ".formatted(id, group.name());
       for (var table : group.files()) {
-        verify(table)
-            .ifPresent(why -> problem("backup " + id + " has lost " + buckets + ": " + why));
+        verify(table).ifPresent(why -> problem(damagedIndex + why));
+        if (table.wasDamaged()) {
+          problem(damagedIndex + table.name() + " was damaged before the backup");
+        }
         var list = table.blobs();
         if (list != null) {
           verify(list)
@@ -205,9 +215,12 @@ public final class Verification {
     return whole.contains(file.stored());
   }
 
-  private void reportLost(Manifest manifest, Function<Manifest, Optional<BackupKeys>> keys)
-      throws IOException {
+  /** Returns the blobs that a backup lacks. */
+  private BlobIds reportLost(Manifest manifest) throws IOException {
     var lost = new BlobIds(files.scratch());
+    if (found.size() == wanted.size()) {
+      return lost;
+    }
     for (var file : manifest.files()) {
       if (file.isList() && isWhole(file)) {
         BlobList.read(
@@ -221,7 +234,7 @@ public final class Verification {
       }
     }
     if (lost.size() == 0) {
-      return;
+      return lost;
     }
     var backup = "backup " + manifest.id();
     long never = lost.size() - lost.without(manifest.neverCopied(files)).size();
@@ -233,16 +246,68 @@ public final class Verification {
                 never == 0
                     ? ""
                     : ", %,d of which no node had at the time of the backup".formatted(never)));
-    var opened = keys.apply(manifest);
-    if (opened.isPresent()) {
-      var readable =
-          manifest.groups().stream()
-              .filter(group -> group.files().stream().allMatch(this::isWhole));
-      try (var open = opened.get();
-          var saved = new SavedGroups(files, open)) {
-        saved.forEachAffected(
-            readable.toList(), lost, name -> report.accept(backup + " has lost " + name));
+    return lost;
+  }
+
+  /** Finds what is wrong in files that are as they were written, and names what is lost. */
+  private void readAsRestore(Manifest.Sealed sealed, BackupKeys keys, BlobIds lost)
+      throws IOException {
+    var manifest = sealed.manifest();
+    var backup = "backup " + manifest.id();
+    if (!sealed.seal().equals(keys.seal(sealed.digest()))) {
+      unrestorable(manifest, "has a manifest that was changed");
+      return;
+    }
+    for (var group : manifest.groups()) {
+      try (var saved =
+          new SavedGroups(files, keys, Optional.of(loss -> report.accept(backup + ": " + loss)))) {
+        var index = saved.index(group);
+        if (saved.wasDamaged(group)
+            && group.files().stream().allMatch(file -> isWhole(file) && !file.wasDamaged())) {
+          unrestorable(manifest, "has a damaged index of " + group.name());
+        }
+        if (manifest.version() == Manifest.VERSION_ROTATING) {
+          report.accept(
+              "%s was made during a rotation of the root key, so the rows of %s are not authenticated"
+                  .formatted(backup, group.name()));
+        } else if (index.forgedRows(keys.rowKey(group.name()), manifest.unbound()) > 0) {
+          unrestorable(manifest, "has index rows that were modified on disk, in " + group.name());
+        }
+        if (group.files().stream()
+            .map(StoredFile::blobs)
+            .allMatch(list -> list == null || isWhole(list))) {
+          requireListed(manifest, index, lost);
+        }
+        if (lost.size() > 0) {
+          saved.forEachAffected(
+              List.of(group), lost, name -> report.accept(backup + " has lost " + name));
+        }
       }
+    }
+  }
+
+  /** Packs are checked against the lists of blobs, whereas a restore goes by the rows. */
+  private void requireListed(Manifest manifest, SavedIndex index, BlobIds lost) throws IOException {
+    long known = lost.size();
+    index.forEachBlob(
+        blob -> {
+          if (!wanted.contains(blob.blobId())) {
+            lost.add(blob.blobId());
+          }
+        });
+    if (lost.size() > known) {
+      unrestorable(
+          manifest, "refers to " + Count.of(lost.size() - known, "blob") + " that it did not copy");
+    }
+  }
+
+  private void unrestorable(Manifest manifest, String reason) {
+    problem("backup " + manifest.id() + " " + reason);
+    try {
+      Manifest.Unrestorable.in(place).add(new Manifest.Unrestorable(manifest.id()));
+    } catch (IOException readOnly) {
+      report.accept(
+          "this could not be recorded in " + place + ": do not prune before a new backup");
     }
   }
 }

@@ -104,7 +104,13 @@ final class BackupCommand implements Runnable {
 
   /** A backup in JSON. A manifest has sealed keys too. */
   record Summary(
-      String id, String created, String rootKey, long blobs, long bytes, long unreadable) {
+      String id,
+      String created,
+      String rootKey,
+      long blobs,
+      long bytes,
+      long unreadable,
+      boolean damagedIndex) {
     static Summary of(Manifest backup) {
       return new Summary(
           backup.id(),
@@ -112,7 +118,8 @@ final class BackupCommand implements Runnable {
           backup.fingerprint(),
           backup.blobs(),
           backup.bytes(),
-          backup.unreadable());
+          backup.unreadable(),
+          backup.hasDamagedIndex());
     }
   }
 
@@ -142,6 +149,11 @@ final class BackupCommand implements Runnable {
             .formatted(made.id(), named, Count.of(made.blobs(), "new blob"), size(made.bytes())));
     place.tell("it needs root key " + made.fingerprint());
     place.tell(rootKeyAdvice(settings));
+    if (made.hasDamagedIndex()) {
+      throw new StartException(
+          "the store's index is damaged, and so is this backup. To save what is intact, restore it"
+              + " into an empty folder with --skip-damaged");
+    }
     if (!made.missing().isEmpty()) {
       throw new StartException(
           ("the backup is incomplete: no node can read %s. All other objects were backed up."
@@ -213,7 +225,7 @@ final class BackupCommand implements Runnable {
           var manifest = Manifest.of(named, each);
           place.print(
               Summary.of(manifest),
-              "%s  %s  root key %s  %s, %s written%s"
+              "%s  %s  root key %s  %s, %s written%s%s"
                   .formatted(
                       each,
                       manifest.created(),
@@ -222,7 +234,8 @@ final class BackupCommand implements Runnable {
                       size(manifest.bytes()),
                       manifest.missing().isEmpty()
                           ? ""
-                          : ", without " + Count.of(manifest.unreadable(), "unreadable blob")));
+                          : ", without " + Count.of(manifest.unreadable(), "unreadable blob"),
+                      manifest.hasDamagedIndex() ? ", with a damaged index" : ""));
         } catch (IOException damaged) {
           place.print(
               Map.of("id", each, "error", Reason.of(damaged)), each + "  " + Reason.of(damaged));
@@ -234,7 +247,7 @@ final class BackupCommand implements Runnable {
     }
   }
 
-  @Command(name = "verify", description = "Reads the backups, and checks their checksums.")
+  @Command(name = "verify", description = "Reads the backups as a restore does.")
   static final class Verify implements Runnable {
     @Mixin private Place place = new Place();
 
@@ -244,7 +257,9 @@ final class BackupCommand implements Runnable {
     @Option(
         names = "--root-key",
         paramLabel = "FILE",
-        description = "copy of the root key, to list damaged objects by name if no node is running")
+        description =
+            "copy of the root key, to check the index and name damaged objects if no node is"
+                + " running")
     private @Nullable String rootKey;
 
     @Mixin private FolderOptions folder = new FolderOptions();
@@ -269,6 +284,11 @@ final class BackupCommand implements Runnable {
           new VerifyKeys(
               folder::settings, Optional.ofNullable(rootKey).map(UserPath::of), place::tell);
       var found = Verification.run(named, ids, Clock.systemUTC(), keys::of, place::tell);
+      if (!found.unopened().isEmpty()) {
+        place.tell(
+            "not checked without the root key: the seal and the content of the index of %s. Pass --data of a running node, or the root key as for coffer restore, which also gives the names of damaged objects"
+                .formatted(Count.of(found.unopened().size(), "backup")));
+      }
       if (!found.problems().isEmpty()) {
         throw new StartException(
             "the backups in "
@@ -336,6 +356,12 @@ final class BackupCommand implements Runnable {
               count.isPresent() ? Optional.of(count.getAsInt()) : Optional.empty(),
               Optional.ofNullable(olderThan).map(age -> Quantities.age("--older-than", age)),
               Clock.systemUTC());
+      if (gone.lastSound() != null) {
+        place.tell(
+            "kept backup "
+                + gone.lastSound()
+                + ", because all later ones are incomplete or damaged");
+      }
       gone.backups().forEach(each -> place.tell("deleted backup " + each));
       place.print(
           gone,

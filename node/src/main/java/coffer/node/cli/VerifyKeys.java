@@ -2,6 +2,7 @@ package coffer.node.cli;
 
 import coffer.kms.rootkey.RootKeySource;
 import coffer.kms.rootkey.RootKeys;
+import coffer.kms.stage.Reason;
 import coffer.node.backup.BackupKeys;
 import coffer.node.backup.format.Manifest;
 import coffer.node.cli.folder.BackupRootKey;
@@ -16,7 +17,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The search for the keys with which {@code coffer backup verify} names objects: at the node of
+ * The search for the keys with which {@code coffer backup verify} opens an index: at the node of
  * {@code --data} or of the folder that the backup was made from, else in the root key.
  *
  * @param settings asked only when keys are needed
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
  */
 record VerifyKeys(
     Supplier<NodeSettings> settings, Optional<Path> keyFile, Consumer<String> report) {
-  /** Says why if there are none. */
+  /** Says why a key file that was given is of no use. */
   Optional<BackupKeys> of(Manifest manifest) {
     try {
       var node = settings.get();
@@ -49,10 +50,9 @@ record VerifyKeys(
                       .findFirst());
       return Optional.of(BackupKeys.of(new BackupRootKey(manifest, node.rootKey(), file).open()));
     } catch (IOException | StartException none) {
-      report.accept(
-          "the names of these objects are encrypted: pass --data of a running node, or the root key"
-              + " as for coffer restore"
-              + (keyFile.isPresent() ? " (" + none.getMessage() + ")" : ""));
+      if (keyFile.isPresent()) {
+        report.accept(Reason.of(none));
+      }
       return Optional.empty();
     }
   }

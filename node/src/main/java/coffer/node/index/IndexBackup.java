@@ -12,10 +12,10 @@ import coffer.node.index.row.ObjectRow;
 import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.node.runtime.rocksdb.RowFiles;
 import coffer.store.bucket.Bucket;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -25,8 +25,8 @@ import java.util.concurrent.CompletionStage;
 
 /** The part of the index that saves a group's rows, and writes saved rows. */
 public final class IndexBackup {
-  /** The one row of the key ring that a node writes without any client. */
-  private static final byte[] WRITTEN_WHEN_IDLE = RowKeys.keyRing(KeyUseTable.START);
+  /** The rows of the key ring that are written without any client. */
+  private static final Set<String> WRITTEN_WHEN_IDLE = Set.of(KeyUseTable.START, LastBackup.ROW);
 
   private final Map<String, IndexRows> rows;
   private final IndexCalls calls;
@@ -56,6 +56,21 @@ public final class IndexBackup {
     of(group).checkpoint(folder);
   }
 
+  /** The name of a group's folder, which is the same in the mirrors. */
+  public String folderName(String group) {
+    return String.valueOf(of(group).directory().getFileName());
+  }
+
+  /** Reports a damaged file, and returns whether the rows will be replaced from another node. */
+  public boolean reportDamage(String group, String file) {
+    return of(group).health().found(RowFiles.damage("a backup found " + file + " damaged"));
+  }
+
+  /** Whether this node's rows are damaged, and wait for their replacement. */
+  public boolean awaitsReplacement(String group) {
+    return of(group).health().damaged();
+  }
+
   /** Whether the group has no bucket and, for the region, no KMS key and no identity. Blocks. */
   public boolean isEmpty(String group) {
     return of(group)
@@ -67,7 +82,8 @@ public final class IndexBackup {
                 var keys = RowKeys.kind(RowKeys.KEY_RING);
                 boolean none = !cursor.on(buckets);
                 cursor.seek(keys);
-                if (cursor.on(keys) && Arrays.equals(cursor.key(), WRITTEN_WHEN_IDLE)) {
+                while (cursor.on(keys)
+                    && WRITTEN_WHEN_IDLE.contains(RowKeys.nameIn(cursor.key()))) {
                   cursor.next();
                 }
                 return none && !cursor.on(keys);
@@ -153,7 +169,7 @@ public final class IndexBackup {
     return authentic(bindings, unbound, key, stored).map(value -> bound.rewrapped(key, value));
   }
 
-  private static Optional<byte[]> authentic(
+  static Optional<byte[]> authentic(
       List<RowBinding> bindings, boolean unbound, byte[] key, byte[] stored) {
     if (bindings.isEmpty() || !RowBinding.isBound(stored)) {
       return bindings.isEmpty() || unbound

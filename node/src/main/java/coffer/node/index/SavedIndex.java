@@ -6,6 +6,7 @@ import coffer.node.index.row.ExtentCodec;
 import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.node.runtime.rocksdb.DamagedDatabase;
 import coffer.node.runtime.scratch.Scratch;
 import coffer.store.replication.ProgressRows;
 import coffer.store.replication.StrandedBuckets;
@@ -56,6 +57,36 @@ public final class SavedIndex implements AutoCloseable {
    */
   public SavedIndex(Path folder) throws IOException {
     rows = new SavedRows(folder);
+  }
+
+  /** Visits the blobs that the intact rows of one table name, in a checkpoint that is damaged. */
+  public static void forBlobsOfDamaged(Path table, Consumer<Extent.Blob> visitor)
+      throws IOException {
+    try (var database = new DamagedDatabase(table.resolveSibling(""))) {
+      database.forEachValueOf(
+          table, key -> key[0] == RowKeys.EXTENT, stored -> blob(stored, visitor));
+    }
+  }
+
+  /**
+   * Counts the rows that a restore would refuse, because their authentication code is wrong.
+   *
+   * @param rowKey the key of the codes
+   * @param unbound whether rows may lack a code
+   */
+  public long forgedRows(byte[] rowKey, boolean unbound) throws IOException {
+    var bindings = List.of(new RowBinding(rowKey));
+    var count = new long[1];
+    rows.forEach(
+        new byte[0],
+        (key, stored) -> {
+          if (key[0] < RowKeys.PROOF
+              && !LEFT_OUT.contains(key[0])
+              && IndexBackup.authentic(bindings, unbound, key, stored).isEmpty()) {
+            count[0]++;
+          }
+        });
+    return count[0];
   }
 
   /** Visits the blobs that objects and uploads consist of; some several times. */

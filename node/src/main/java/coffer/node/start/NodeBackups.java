@@ -3,6 +3,7 @@ package coffer.node.start;
 import coffer.kms.rootkey.RootKey;
 import coffer.node.backup.service.BackupService;
 import coffer.node.config.DataFolder;
+import coffer.node.config.MirrorPaths;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.RootCredentials;
 import java.util.Optional;
@@ -40,10 +41,16 @@ final class NodeBackups {
             folder.path(),
             folder.clusterId(),
             folder.nodeId(),
-            settings.zone(),
+            settings,
             base.index(),
             base.blobs(),
             base.disk(),
+            () ->
+                base.disk().status().stream()
+                    .map(
+                        drive ->
+                            drive.dataFolder() ? drive.path() : MirrorPaths.mirror(drive.path()))
+                    .toList(),
             rootKey,
             kept.map(RootCredentials::credentials),
             others),

@@ -35,6 +35,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Pruning a place that has lost files must not lose more. */
 final class PruneDamageTest {
@@ -188,7 +190,8 @@ final class PruneDamageTest {
             all)
         .write(place, digest -> "seal");
 
-    assertEquals(List.of("a"), prune(1).backups());
+    assertEquals("a", prune(1).lastSound());
+    assertEquals(List.of("a", "b"), Manifest.ids(place));
 
     assertEquals(2, Manifest.of(place, "b").unreadable());
     assertTrue(problems().getFirst().endsWith("2 of which no node had at the time of the backup"));
@@ -274,5 +277,28 @@ final class PruneDamageTest {
     backup("b");
     flip("backups/a");
     assertEquals(List.of("a"), prune(1).backups());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"pack", "table", "rows"})
+  void lastSoundBackupStaysAlthoughNoChecksumWasVerified(String damaged) throws Exception {
+    backup("a");
+    copy(ONE, 1);
+    backup("b", ONE);
+    var pack = copy(TWO, 1).iterator().next();
+    backup("c", ONE, TWO);
+    switch (damaged) {
+      case "pack" -> flip(pack);
+      case "table" -> flip("tables/c");
+      default -> Manifest.Unrestorable.in(place).add(new Manifest.Unrestorable("c"));
+    }
+
+    if (damaged.equals("pack")) {
+      assertThrows(IOException.class, () -> prune(1));
+    } else {
+      assertEquals(List.of("a"), prune(1).backups());
+    }
+
+    assertEquals(List.of(), Verification.run(place, List.of("b"), CLOCK).problems());
   }
 }

@@ -2,7 +2,7 @@
 
 import {html, nothing} from 'lit';
 import {factList} from '../../ui/fields.js';
-import {bytes, counted} from '../../ui/format.js';
+import {bytes, counted, dateTime} from '../../ui/format.js';
 import {groupTitle} from './health.js';
 
 /** @typedef {import('../../api/status.js').Status} Status */
@@ -45,7 +45,7 @@ function space(free) {
 }
 
 /** @param {Status} status */
-export function redundancyPanel({canFail, layout, nodes}) {
+export function redundancyPanel({canFail, layout, nodes, lastBackup}) {
   if (!canFail) {
     return nothing;
   }
@@ -69,6 +69,7 @@ export function redundancyPanel({canFail, layout, nodes}) {
         ['Erasure code', coding(placed(region.scope))],
         ['Usable space', space(region.freeBytes)],
         ...ofZones,
+        ['Last complete backup', dateTime(lastBackup?.millis) || 'None recorded'],
       ])}
     </div>
   </section>`;

@@ -9,6 +9,7 @@ import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
@@ -35,8 +36,7 @@ public final class FileCipher {
   private byte[] apply(int mode, int segment, boolean last, byte[] bytes, int length)
       throws IOException {
     try {
-      var nonce =
-          ByteBuffer.allocate(12).position(7).putInt(segment).put((byte) (last ? 1 : 0)).array();
+      var nonce = nonce(segment, last);
       var cipher = Cipher.getInstance("AES/GCM/NoPadding");
       cipher.init(mode, key, new GCMParameterSpec(8 * TAG_BYTES, nonce));
       return cipher.doFinal(bytes, 0, length);
@@ -89,5 +89,34 @@ public final class FileCipher {
       }
       segment = from.readNBytes(SEGMENT_BYTES + TAG_BYTES);
     }
+  }
+
+  /**
+   * Decrypts a damaged file without checking its tags, so that a bad byte does not cost a whole
+   * segment. The caller must check the result by other means.
+   *
+   * @param storedBytes the length that the file had when it was written
+   */
+  public void decryptUnchecked(InputStream from, long storedBytes, OutputStream to)
+      throws IOException {
+    int fullBytes = SEGMENT_BYTES + TAG_BYTES;
+    for (long at = 0; at < storedBytes; at += fullBytes) {
+      int length = (int) Math.min(fullBytes, storedBytes - at);
+      // GCM is counter mode whose counter begins at 2.
+      var counter =
+          ByteBuffer.allocate(16).put(nonce((int) (at / fullBytes), length < fullBytes)).putInt(2);
+      try {
+        var cipher = Cipher.getInstance("AES/CTR/NoPadding");
+        cipher.init(Cipher.DECRYPT_MODE, key, new IvParameterSpec(counter.array()));
+        var segment = from.readNBytes(length);
+        to.write(cipher.doFinal(segment, 0, Math.min(segment.length, length - TAG_BYTES)));
+      } catch (GeneralSecurityException unsupported) {
+        throw new IllegalStateException(unsupported);
+      }
+    }
+  }
+
+  private static byte[] nonce(int segment, boolean last) {
+    return ByteBuffer.allocate(12).position(7).putInt(segment).put((byte) (last ? 1 : 0)).array();
   }
 }

@@ -80,6 +80,8 @@ public record Manifest(
    * @param source equal for the same unchanged file in two backups
    * @param stored its name in the place of the backups
    * @param blobs the {@link BlobList} of a table; null when its rows refer to none
+   * @param intact whether RocksDB's checksums were right when the file was copied; null if they
+   *     were not checked, as before release 0.5.0
    */
   public record StoredFile(
       String name,
@@ -87,9 +89,29 @@ public record Manifest(
       String stored,
       long bytes,
       String sha256,
-      @Nullable StoredFile blobs) {
+      @Nullable StoredFile blobs,
+      @Nullable Boolean intact) {
+    public StoredFile(
+        String name,
+        String source,
+        String stored,
+        long bytes,
+        String sha256,
+        @Nullable StoredFile blobs) {
+      this(name, source, stored, bytes, sha256, blobs, null);
+    }
+
+    public StoredFile checked(boolean isIntact) {
+      return new StoredFile(name, source, stored, bytes, sha256, blobs, isIntact);
+    }
+
+    /** Whether the file was damaged before it was copied. */
+    public boolean wasDamaged() {
+      return Boolean.FALSE.equals(intact);
+    }
+
     public StoredFile with(@Nullable StoredFile list) {
-      return new StoredFile(name, source, stored, bytes, sha256, list);
+      return new StoredFile(name, source, stored, bytes, sha256, list, intact);
     }
 
     /** Whether this is a {@link BlobList}. */
@@ -109,6 +131,16 @@ public record Manifest(
     }
   }
 
+  /**
+   * The finding of a verification that a backup cannot be restored, although its files are
+   * unchanged.
+   */
+  public record Unrestorable(String id) {
+    public static PlaceNotes<Unrestorable> in(BackupPlace place) {
+      return new PlaceNotes<>(place, "unrestorable", Unrestorable.class);
+    }
+  }
+
   /** The name of the root key that the backup needs. */
   public String fingerprint() {
     return RootKey.fingerprint(rootKey);
@@ -117,6 +149,16 @@ public record Manifest(
   /** When the backup began. */
   public Instant time() {
     return Instant.parse(created);
+  }
+
+  /** Whether a file of the index was damaged before it was copied. */
+  public boolean hasDamagedIndex() {
+    return files().stream().anyMatch(StoredFile::wasDamaged);
+  }
+
+  /** Whether everything could be read when the backup was made. */
+  public boolean wasComplete() {
+    return missing.isEmpty() && !hasDamagedIndex();
   }
 
   /** The number of blobs that no node had. */

@@ -36,6 +36,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -175,7 +176,9 @@ public final class BucketRestore {
                       () -> new IOException("another command is restoring these objects"))) {
 
         var files = new PlaceFiles(place, scratch);
-        try (var groups = new SavedGroups(files, node)) {
+        try (var groups =
+            new SavedGroups(
+                files, node, request.skipDamaged ? Optional.of(report) : Optional.empty())) {
           var group = groups.holding(manifest, request.bucket);
           var restore =
               new BucketRestore(
@@ -188,6 +191,7 @@ public final class BucketRestore {
                   unused,
                   scratch,
                   report);
+          restore.leftOut = groups.salvaged(group).losses();
           var result = restore.restore(about, new BlobRestore(files, node, report), held);
           lock.requireHeld();
           return result;

@@ -66,8 +66,8 @@ public final class Restore {
    *
    * @param refused rows left out, since they had been changed on the disk before the backup
    * @param missing blobs that the backup does not have
-   * @param leftOut objects, versions and uploads that consist of these, and zones whose index is
-   *     lost
+   * @param leftOut objects, versions and uploads that consist of these, and what a damaged index
+   *     has lost
    * @param incomplete restored blobs that lack a copy or a shard
    */
   public record Result(
@@ -241,7 +241,8 @@ public final class Restore {
   private Result restore(
       Map<String, String> targets, HeldGarbage held, Optional<Progress> begun, Description about)
       throws IOException {
-    try (var saved = new SavedGroups(files, node)) {
+    try (var saved =
+        new SavedGroups(files, node, skipDamaged ? Optional.of(progress) : Optional.empty())) {
       for (var target : targets.entrySet()) {
         open(saved, target.getKey(), target.getValue());
       }
@@ -267,6 +268,15 @@ public final class Restore {
       long objects = -objectsLeftOut;
       for (var source : sources) {
         source.index.forEachNameBatch(RestoreMark.ROW, rows -> write(source, rows));
+        for (var bucketId : saved.salvaged(source.from).lostBucketIds()) {
+          var adopt =
+              new NodeCall.AdoptObjects(source.to, bucketId, manifest.time().toEpochMilli());
+          progress.accept(
+              "the name, owner and settings of a bucket are lost, Object Lock included: its objects"
+                  + " are in "
+                  + node.call(adopt, String.class));
+          buckets++;
+        }
         buckets += source.index.buckets();
         objects += source.index.objects();
       }
@@ -283,23 +293,9 @@ public final class Restore {
     }
   }
 
-  /** Half an index would bring back what was deleted, so a group is restored whole or not. */
   private void open(SavedGroups saved, String from, String to) throws IOException {
-    try {
-      sources.add(new Source(from, to, saved.index(manifest, from), new BlobIds(files.scratch())));
-    } catch (SavedGroups.DamagedFileException lost) {
-      if (from.equals(Manifest.REGION) || !skipDamaged) {
-        throw new IOException(
-            lost.getMessage()
-                + ": --backup selects another backup"
-                + (from.equals(Manifest.REGION)
-                    ? ""
-                    : ", and --skip-damaged continues without that zone"),
-            lost);
-      }
-      leftOut++;
-      progress.accept("left out: the directory buckets of " + from + "; " + lost.getMessage());
-    }
+    sources.add(new Source(from, to, saved.index(manifest, from), new BlobIds(files.scratch())));
+    leftOut += saved.salvaged(from).losses();
   }
 
   /** Blobs that the backup never had do not count: nobody can expect them. */

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -58,6 +59,11 @@ final class BackupCalls {
   /** The node that has the saved files, by job and group. */
   private final Map<String, Member> remote = new ConcurrentHashMap<>();
 
+  /**
+   * A standalone node restarts when it learns of damage, so it is told when the backup has ended.
+   */
+  private final Set<NodeCall.ReportDamage> unreported = ConcurrentHashMap.newKeySet();
+
   BackupCalls(BackupService.Dependencies node, GarbageHold hold) {
     this.node = node;
     this.hold = hold;
@@ -89,9 +95,11 @@ final class BackupCalls {
    *
    * @param restored what the caller is restoring
    * @param chunks what it is reading
+   * @param forwarded whether another node sent the call
    * @throws IOException with a sentence for the operator
    */
-  byte[] execute(byte[] received, RestoredBlobs restored, ChunkReads chunks) throws IOException {
+  byte[] execute(byte[] received, RestoredBlobs restored, ChunkReads chunks, boolean forwarded)
+      throws IOException {
     var call = NodeCall.Received.of(received);
     return switch (call.call()) {
       case NodeCall.Describe() -> NodeCall.JSON.writeValueAsBytes(describe());
@@ -103,7 +111,19 @@ final class BackupCalls {
         hold.end(job);
         remote.keySet().removeIf(known -> known.startsWith(job));
         frozen.release(job);
+        for (var damage : List.copyOf(unreported)) {
+          if (damage.job().equals(job) && unreported.remove(damage)) {
+            node.index().backup().reportDamage(damage.group(), damage.name());
+          }
+        }
         yield here ? NOTHING : broadcast(new NodeCall.Release(job, true));
+      }
+      case NodeCall.Freeze(var job, var group)
+          when isHere(group) && node.index().backup().awaitsReplacement(group) -> {
+        if (forwarded) {
+          throw new IOException("the index of " + group + " is damaged on this node too");
+        }
+        yield forward(received, job, group);
       }
       case NodeCall.Freeze(var job, var group) when isHere(group) -> {
         hold.renew(job);
@@ -111,11 +131,21 @@ final class BackupCalls {
         yield NodeCall.JSON.writeValueAsBytes(
             new NodeCall.Frozen(frozen.freeze(job, group), secrets.recognition()));
       }
-      case NodeCall.ListBlobs list when isHere(list.group()) ->
+      case NodeCall.ListBlobs list when isSavedHere(list.job(), list.group()) ->
           NodeCall.JSON.writeValueAsBytes(frozen.listBlobs(list));
       case NodeCall.ReadFile(var job, var group, var name, var offset, var length)
-          when isHere(group) ->
+          when isSavedHere(job, group) ->
           frozen.read(job, group, name, offset, length);
+      case NodeCall.ReportDamage damage when isSavedHere(damage.job(), damage.group()) ->
+          NodeCall.JSON.writeValueAsBytes(replace(damage));
+      case NodeCall.ReportDamage damage -> forward(received, damage.job(), damage.group());
+      case NodeCall.Succeeded(var backup) -> {
+        backup.save(node.index().keyRing());
+        yield NOTHING;
+      }
+      case NodeCall.RowKey(var group, var rootKey) -> secrets.of(rootKey).rowKey(group);
+      case NodeCall.AdoptObjects adopt ->
+          NodeCall.JSON.writeValueAsBytes(buckets.adopt(adopt, node.settings()));
       case NodeCall.IsEmpty(var group) when isHere(group) -> {
         awaitIndex();
         yield new byte[] {(byte) (node.index().backup().isEmpty(group) ? 1 : 0)};
@@ -180,6 +210,21 @@ final class BackupCalls {
     };
   }
 
+  private NodeCall.Replacement replace(NodeCall.ReportDamage damage) throws IOException {
+    if (frozen.isIntact(damage)) {
+      return NodeCall.Replacement.SAME_FILE;
+    }
+    if (node.others().isPresent()) {
+      return node.index().backup().reportDamage(damage.group(), damage.name())
+          ? NodeCall.Replacement.OTHER_NODE
+          : NodeCall.Replacement.NONE;
+    }
+    unreported.add(damage);
+    return frozen.replaceFromMirror(damage, node.mirrors().get())
+        ? NodeCall.Replacement.SAME_FILE
+        : NodeCall.Replacement.NONE;
+  }
+
   private void requireKnown(List<NodeCall.Chunk> chunks) throws IOException {
     if (chunks.stream().anyMatch(chunk -> isTooNew(chunk.blob()))) {
       throw new IOException(
@@ -231,7 +276,8 @@ final class BackupCalls {
         secrets.earlier(),
         node.rootKey().rotation().stage() != Rotation.Stage.DONE,
         true,
-        storage(search.view().map()));
+        storage(search.view().map()),
+        true);
   }
 
   /** How the blobs of general purpose buckets are stored. */
@@ -260,6 +306,10 @@ final class BackupCalls {
       throw new IOException("another command is restoring into this cluster");
     }
     return NOTHING;
+  }
+
+  private boolean isSavedHere(String job, String group) {
+    return isHere(group) && !remote.containsKey(job + " " + group);
   }
 
   private boolean isHere(String group) {
@@ -298,6 +348,9 @@ final class BackupCalls {
         new IOException("no node of " + group + " answers, or they have no quorum: " + WAY_OUT);
     for (var member :
         known != null ? List.of(known) : Scope.parse(group).among(others.members().all())) {
+      if (member.nodeId().equals(node.id())) {
+        continue;
+      }
       try {
         var answer = call(others, member, received);
         if (!job.isEmpty()) {

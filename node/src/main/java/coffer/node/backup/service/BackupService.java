@@ -3,6 +3,7 @@ package coffer.node.backup.service;
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.stage.Reason;
 import coffer.kms.stage.StageFailure;
+import coffer.node.config.NodeSettings;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.FolderSocket;
 import coffer.node.peer.Members;
@@ -26,6 +27,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -36,6 +38,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -80,6 +83,7 @@ public final class BackupService implements PeerHandler, AutoCloseable {
   /**
    * The parts of the node that backups use.
    *
+   * @param mirrors the folders that may have a mirror of a standalone node's index
    * @param credentials the root credentials, if Coffer made them
    * @param others the other nodes; empty for a standalone node
    */
@@ -87,13 +91,18 @@ public final class BackupService implements PeerHandler, AutoCloseable {
       Path data,
       String cluster,
       String id,
-      String zone,
+      NodeSettings settings,
       IndexNode index,
       BlobStore blobs,
       LocalBlobs disk,
+      Supplier<List<Path>> mirrors,
       RootKey rootKey,
       Optional<Credentials> credentials,
-      Optional<Others> others) {}
+      Optional<Others> others) {
+    String zone() {
+      return settings.zone();
+    }
+  }
 
   /** The other nodes of the cluster. */
   public record Others(Members members, PeerCalls calls) {}
@@ -176,7 +185,7 @@ public final class BackupService implements PeerHandler, AutoCloseable {
     int status = DONE;
     byte[] answer;
     try {
-      answer = calls.execute(call, restored, reads);
+      answer = calls.execute(call, restored, reads, false);
     } catch (IOException | RuntimeException failed) {
       status = REFUSED;
       answer = reason(failed).getBytes(StandardCharsets.UTF_8);
@@ -209,7 +218,7 @@ public final class BackupService implements PeerHandler, AutoCloseable {
 
   private Answer answerTo(Call call) {
     try (var restored = calls.restoredBlobs()) {
-      return new Answer.Whole(calls.execute(call.body(), restored, calls.chunkReads()));
+      return new Answer.Whole(calls.execute(call.body(), restored, calls.chunkReads(), true));
     } catch (IOException | PeerException failed) {
       LOG.warn("a call of a backup failed: {}", Reason.of(failed));
       return new Answer.Refused(409, reason(failed));

@@ -6,14 +6,18 @@ import coffer.node.backup.format.BlobList;
 import coffer.node.backup.service.NodeCall.Listed;
 import coffer.node.backup.service.NodeCall.SavedFile;
 import coffer.node.config.DataFolder;
+import coffer.node.folder.part.Part;
 import coffer.node.index.IndexBackup;
 import coffer.node.index.SavedIndex;
+import coffer.node.index.record.Extent;
+import coffer.node.runtime.DamagedFile;
+import coffer.node.runtime.rocksdb.DamagedDatabase;
+import coffer.node.runtime.rocksdb.RowFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -21,6 +25,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
@@ -61,6 +66,10 @@ public final class FrozenIndexes {
     var saved = folder(job, group);
     DurableFile.createFolders(folder.resolve(checked(job)));
     index.checkpoint(group, saved);
+    if (!DamagedDatabase.listsAllTables(saved)) {
+      index.reportDamage(group, "RocksDB's manifest");
+      throw new IOException("RocksDB's manifest in the index of " + group + " is damaged");
+    }
     var files = new ArrayList<SavedFile>();
     try (var entries = Files.newDirectoryStream(saved)) {
       for (var file : entries) {
@@ -93,21 +102,25 @@ public final class FrozenIndexes {
     } else if (!Files.exists(list)) {
       throw new IOException("the list of " + call.table() + " is gone: start the backup again");
     }
-    Optional<byte[]> next;
-    try (var rows = new SavedIndex(saved);
-        var writer = new BlobList.Writer(list)) {
-      next =
-          rows.forSomeBlobsOf(
-              saved.resolve(call.table()),
-              after,
-              call.after() == null ? Long.MAX_VALUE : STEP_BYTES,
-              blob -> {
-                try {
-                  writer.add(blob.blobId(), blob.storedLength());
-                } catch (IOException failed) {
-                  throw new UncheckedIOException(failed);
-                }
-              });
+    Optional<byte[]> next = Optional.empty();
+    var table = saved.resolve(call.table());
+    try (var writer = new BlobList.Writer(list)) {
+      Consumer<Extent.Blob> listed =
+          blob -> {
+            try {
+              writer.add(blob.blobId(), blob.storedLength());
+            } catch (IOException failed) {
+              throw new UncheckedIOException(failed);
+            }
+          };
+      try (var rows = new SavedIndex(saved)) {
+        next =
+            rows.forSomeBlobsOf(
+                table, after, call.after() == null ? Long.MAX_VALUE : STEP_BYTES, listed);
+      } catch (IOException damaged) {
+        // The backup finds the damage when it checks that file, which may be another table.
+        SavedIndex.forBlobsOfDamaged(table, listed);
+      }
     } catch (UncheckedIOException failed) {
       throw new IOException("cannot list the blobs of " + call.table(), failed.getCause());
     }
@@ -122,13 +135,41 @@ public final class FrozenIndexes {
     if (length < 0 || length > NodeCall.DATA_BYTES_MAX || offset < 0) {
       throw new IOException("cannot read " + length + " bytes at once");
     }
-    try (var file = FileChannel.open(folder(job, group).resolve(checked(name)))) {
-      var bytes = ByteBuffer.allocate((int) Math.min(length, Math.max(0, file.size() - offset)));
-      while (bytes.hasRemaining() && file.read(bytes, offset + bytes.position()) >= 0) {
-        // Until all of it is there.
-      }
-      return bytes.array();
+    var path = folder(job, group).resolve(checked(name));
+    if (RowFiles.holdsRows(path)) {
+      // An unreadable sector becomes a wrong checksum, for which the backup asks for another copy.
+      var table = new DamagedFile(path);
+      return table.read(offset, Math.clamp(table.size() - offset, 0, length));
     }
+    try (var in = Files.newInputStream(path)) {
+      in.skipNBytes(offset);
+      return in.readNBytes(length);
+    }
+  }
+
+  boolean isIntact(NodeCall.ReportDamage file) {
+    return RowFiles.isIntact(path(file));
+  }
+
+  /** Replaces a saved file by an intact copy from one of the mirrors, if there is one. */
+  boolean replaceFromMirror(NodeCall.ReportDamage file, List<Path> mirrors) throws IOException {
+    var damaged = path(file);
+    for (var mirror : mirrors) {
+      var copy = Part.INDEX.in(mirror).resolve(index.folderName(file.group())).resolve(file.name());
+      // A mirror's copy has the time of the original, which tells it from an older file of that
+      // name.
+      if (copy.toFile().lastModified() == damaged.toFile().lastModified()
+          && copy.toFile().length() == Files.size(damaged)
+          && RowFiles.isIntact(copy)) {
+        Files.copy(copy, damaged, StandardCopyOption.REPLACE_EXISTING);
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private Path path(NodeCall.ReportDamage file) {
+    return folder(file.job(), file.group()).resolve(checked(file.name()));
   }
 
   void release(String job) {

@@ -1,5 +1,6 @@
 package coffer.node.backup.service;
 
+import coffer.node.index.LastBackup;
 import coffer.node.index.NewIds;
 import coffer.node.index.ObjectRestore.Target;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
@@ -60,6 +61,27 @@ public sealed interface NodeCall {
   /** Reads a part of a saved file. */
   record ReadFile(String job, String group, String name, long offset, int length)
       implements NodeCall {}
+
+  /** Reports that a saved file has a wrong checksum. The answer is a {@link Replacement}. */
+  record ReportDamage(String job, String group, String name) implements NodeCall {}
+
+  /** Where an intact copy of a damaged file is. */
+  enum Replacement {
+    /** The saved file is intact now, and can be read again. */
+    SAME_FILE,
+    /** The next {@link Freeze} takes the rows of another node. */
+    OTHER_NODE,
+    NONE
+  }
+
+  /** Records that a backup has saved everything. */
+  record Succeeded(LastBackup backup) implements NodeCall {}
+
+  /** Asks for the key of the codes of a group's rows, under a root key as in {@link FileKey}. */
+  record RowKey(String group, @Nullable String rootKey) implements NodeCall {}
+
+  /** Gives the restored objects of a bucket whose row is lost a new one. The answer is its name. */
+  record AdoptObjects(String group, String bucketId, long millis) implements NodeCall {}
 
   /** Deletes what {@link Freeze} saved, and ends the hold. */
   record Release(String job, boolean here) implements NodeCall {}
@@ -178,6 +200,7 @@ public sealed interface NodeCall {
    * @param restoresObjects whether it knows {@link WriteObjects}; absent from earlier releases
    * @param earlierRootKeys those that the root key has replaced; absent from earlier releases
    * @param rotating whether rows may still be under one of these
+   * @param checksIndex whether it knows {@link ReportDamage} and the other calls of release 0.5.0
    * @param findsBlobs whether it knows {@link FindBlobs}; absent from earlier releases
    * @param storage how it stores blobs, for example {@code 3 copies}; absent from earlier releases
    */
@@ -194,7 +217,8 @@ public sealed interface NodeCall {
       @Nullable List<String> earlierRootKeys,
       boolean rotating,
       boolean findsBlobs,
-      @Nullable String storage) {
+      @Nullable String storage,
+      boolean checksIndex) {
     /** Whether the node has that root key, as the present one or an earlier one. */
     public boolean has(String key) {
       return rootKey.equals(key) || (earlierRootKeys != null && earlierRootKeys.contains(key));

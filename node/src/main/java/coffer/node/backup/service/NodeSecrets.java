@@ -5,6 +5,7 @@ import coffer.kms.rootkey.RootKey;
 import coffer.kms.rootkey.RootKeyCheck;
 import coffer.kms.rootkey.RootKeys;
 import coffer.node.config.RootCredentials;
+import coffer.node.index.row.RowBinding;
 import coffer.store.identity.ConfiguredIdentities.Credentials;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -67,6 +68,11 @@ public final class NodeSecrets {
   /** The key of one file of a backup. */
   public byte[] fileKey(String stored) {
     return rootKey.derive("coffer/backup-file/v1/" + stored, 32);
+  }
+
+  /** The key of the authentication codes of a group's rows. */
+  public byte[] rowKey(String group) {
+    return rootKey.derive(RowBinding.purpose(group), RowBinding.KEY_BYTES);
   }
 
   /** A code over the text that only a holder of the root key can make. */

@@ -60,6 +60,10 @@ public final class HealthMetrics {
         "domain",
         () -> domains(health.recent().map(ClusterStatus::canFail).map(CanFail::target)));
     metrics.gauge(
+        "coffer_backup_last_success_timestamp_seconds",
+        "When the last complete backup of the store began; 0 if there has been none.",
+        () -> health.lastBackup().map(backup -> backup.millis() / 1000).orElse(0L));
+    metrics.gauge(
         "coffer_runs_missing",
         "Blobs that are missing on this node, plus those that it has counted for nodes that are"
             + " down.",

@@ -22,6 +22,7 @@ import coffer.node.cluster.status.TrustHealth;
 import coffer.node.config.NodeSettings;
 import coffer.node.folder.mirror.Mirrors;
 import coffer.node.index.IndexNode;
+import coffer.node.index.LastBackup;
 import coffer.node.object.dependents.PendingDeletions;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerServer;
@@ -185,6 +186,7 @@ public final class NodeHealth implements AutoCloseable {
     boolean keyOnDrive = keyFileSystem.filter(this::hasDriveOn).isPresent();
     var own = new Safeguards(parts.settings().upkeep().minRedundancy(), mirrored, keyOnDrive);
     var status = ClusterStatus.of(parts.store(), reports, own).with(parts.layouts().get());
+    status = lastBackup().map(status::with).orElse(status);
     var erasure = parts.index().erasures().status();
     if (erasure.isPresent()) {
       status = status.with(erasure.get(), parts.time().dates().instant());
@@ -195,6 +197,11 @@ public final class NodeHealth implements AutoCloseable {
       status = status.with(trustHealth.get(), reports.members());
     }
     return mirrored.map(status::with).orElse(status).with(backlogs.get());
+  }
+
+  /** Does not block. */
+  Optional<LastBackup> lastBackup() {
+    return LastBackup.in(parts.index().keyRing());
   }
 
   private boolean hasDriveOn(String fileSystem) {

@@ -2,6 +2,7 @@ package coffer.node.cluster.status;
 
 import coffer.node.cluster.status.NodeStatus.Group;
 import coffer.node.folder.mirror.MirrorStatus;
+import coffer.node.index.LastBackup;
 import coffer.node.index.erasure.Erasures;
 import coffer.node.object.dependents.PendingDeletions;
 import coffer.node.peer.Member;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param backlogs of the targets that have had events lately; absent from earlier versions
  * @param canFail absent from earlier versions
  * @param erasure absent until key material is first deleted, and from earlier versions
+ * @param lastBackup absent until a backup has saved everything, and from earlier versions
  */
 public record ClusterStatus(
     String cluster,
@@ -44,7 +46,8 @@ public record ClusterStatus(
     @Nullable LayoutStatus layout,
     List<TargetBacklog> backlogs,
     @Nullable CanFail canFail,
-    Erasures.@Nullable Status erasure) {
+    Erasures.@Nullable Status erasure,
+    @Nullable LastBackup lastBackup) {
 
   /**
    * The status of a node.
@@ -133,6 +136,7 @@ public record ClusterStatus(
             reports.scopes().stream()
                 .map(scope -> ScopeTolerance.of(scope, reports, blobs, own))
                 .toList()),
+        null,
         null);
   }
 
@@ -161,7 +165,8 @@ public record ClusterStatus(
           layout,
           backlogs,
           canFail,
-          erasure);
+          erasure,
+          lastBackup);
     }
     return with(MirrorConditions.of(mirrors), layout, backlogs);
   }
@@ -201,8 +206,27 @@ public record ClusterStatus(
             layout,
             backlogs,
             canFail,
-            known)
+            known,
+            lastBackup)
         .with(ErasureReport.conditions(known, nodes, now), layout, backlogs);
+  }
+
+  /** This status with the last complete backup. */
+  public ClusterStatus with(LastBackup backup) {
+    return new ClusterStatus(
+        cluster,
+        healthy,
+        underReplicated,
+        nodes,
+        groups,
+        conditions,
+        blobs,
+        featureLevel,
+        layout,
+        backlogs,
+        canFail,
+        erasure,
+        backup);
   }
 
   private ClusterStatus with(
@@ -220,7 +244,8 @@ public record ClusterStatus(
         layouts,
         targets,
         canFail,
-        erasure);
+        erasure,
+        lastBackup);
   }
 
   private static List<Condition> worstFirst(Stream<Condition> conditions) {

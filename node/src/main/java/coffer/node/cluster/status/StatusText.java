@@ -53,6 +53,10 @@ final class StatusText {
     }
     status.backlogs().forEach(backlog -> text.append(backlog.text()));
     text.append(level(status.featureLevel(), places)).append(totals(status));
+    if (status.lastBackup() != null) {
+      var began = Instant.ofEpochSecond(status.lastBackup().millis() / 1000);
+      text.append("  last complete backup: ").append(began).append('\n');
+    }
     if (status.canFail() != null) {
       text.append(status.canFail().text());
     }

@@ -91,7 +91,19 @@ class DecommissionRoutesTest {
     var blobs = new BlobCounts(0L, 0L, lost, 0L, 0L);
     return Remainder.of(
         new ClusterStatus(
-            "", false, 0, nodes, List.of(), conditions, blobs, null, null, List.of(), null, null),
+            "",
+            false,
+            0,
+            nodes,
+            List.of(),
+            conditions,
+            blobs,
+            null,
+            null,
+            List.of(),
+            null,
+            null,
+            null),
         "leaving");
   }
 
@@ -116,6 +128,7 @@ class DecommissionRoutesTest {
             null,
             layout,
             List.of(),
+            null,
             null,
             null),
         "leaving");

@@ -26,6 +26,7 @@ final class HealthMetricsTest {
         null,
         List.of(),
         null,
+        null,
         null);
   }
 
