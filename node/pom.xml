@@ -289,6 +289,7 @@
           <systemPropertyVariables>
             <coffer.checkout>${project.basedir}/..</coffer.checkout>
             <!-- Short intervals for embedded nodes. -->
+            <coffer.key-deadlines.ms>2000</coffer.key-deadlines.ms>
             <coffer.log-delivery.ms>300</coffer.log-delivery.ms>
             <coffer.tls.renewal.ms>200</coffer.tls.renewal.ms>
           </systemPropertyVariables>

@@ -16,22 +16,30 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The rotation of a cluster's root key, one node after the other. */
+/** The rotation of a cluster's root key, one node after the other, with the {@link LeakProof}. */
 @StartsCluster
-@Timeout(400)
+@Timeout(600)
 final class ClusterRotationIT {
 
   @Test
-  void nodesServeWithDifferentKeysAndFinishOnceAllHaveTheNewOne(@TempDir Path data)
-      throws Exception {
-    try (var cluster = new JoinedNodes(data)) {
+  void nodesServeWithDifferentKeysAndFinishOnceAllHaveTheNewOne(
+      @TempDir Path data, @TempDir Path backups) throws Exception {
+    var clock = new ShiftedClock();
+    try (var cluster = new JoinedNodes(data, clock)) {
       cluster.join(ZONE, ZONE);
       await(
           cluster.first(),
           status ->
               status.healthy()
                   && status.groups().stream().allMatch(group -> group.voters().size() == 3));
-      rotate(cluster.all());
+      DamagedIndexBackupIT.damagedTableIsTakenFromAnotherNode(cluster.first(), backups);
+      await(cluster.first(), ClusterStatus::healthy);
+      var folders = cluster.all().stream().map(StartedServer::data).toList();
+      try (var proof = new LeakProof(cluster.first(), folders, backups.resolve("leaked"))) {
+        rotate(cluster.all());
+        proof.rekeyClosesTheLeak();
+        proof.deletionErasesTheKey(clock);
+      }
       ClusterAdminSteps.anyNodeForwardsAndTheSocketNeedsNoQuorum(cluster);
     }
   }

@@ -6,6 +6,7 @@ import coffer.node.config.DataFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -25,6 +26,7 @@ final class JoinedNodes implements AutoCloseable {
 
   private final List<StartedServer> nodes = new CopyOnWriteArrayList<>();
   private final List<String> options;
+  private final InstantSource clock;
 
   private interface Step<T, R> {
     R apply(T to) throws Exception;
@@ -36,8 +38,14 @@ final class JoinedNodes implements AutoCloseable {
    * @param options of all nodes
    */
   JoinedNodes(Path data, String... options) throws Exception {
+    this(data, InstantSource.system(), options);
+  }
+
+  /** With one clock for all embedded nodes. */
+  JoinedNodes(Path data, InstantSource clock, String... options) throws Exception {
+    this.clock = clock;
     this.options = List.of(options);
-    nodes.add(StartedServer.embeddedIn(data, options(ZONE)));
+    nodes.add(StartedServer.embeddedIn(data, clock, options(ZONE)));
   }
 
   StartedServer first() {
@@ -52,7 +60,8 @@ final class JoinedNodes implements AutoCloseable {
   List<StartedServer> join(String... zones) throws Exception {
     var invitation = invitation();
     return together(
-        List.of(zones), zone -> added(StartedServer.embedded(options(zone, invitation))));
+        List.of(zones),
+        zone -> added(StartedServer.embeddedWith(clock, options(zone, invitation))));
   }
 
   /** A node that joins with its own folder and options. */

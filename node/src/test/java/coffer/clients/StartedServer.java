@@ -107,8 +107,13 @@ final class StartedServer implements AutoCloseable {
   }
 
   static StartedServer embeddedWith(InstantSource clock, String... arguments) throws Exception {
+    return embeddedIn(newFolder(), clock, arguments);
+  }
+
+  static StartedServer embeddedIn(Path data, InstantSource clock, String... arguments)
+      throws Exception {
     var mode = new Mode.Embedded(clock.withZone(ZoneOffset.UTC));
-    return new StartedServer(mode, newFolder(), Map.of(), arguments);
+    return new StartedServer(mode, data, Map.of(), arguments);
   }
 
   /** With a second account, whose configuration file goes into the folder. */

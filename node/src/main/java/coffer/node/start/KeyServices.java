@@ -76,7 +76,11 @@ import org.slf4j.LoggerFactory;
  */
 final class KeyServices {
   private static final Logger LOG = LoggerFactory.getLogger(KeyServices.class);
-  private static final Duration DEADLINES_INTERVAL = Duration.ofMinutes(1);
+
+  /** Tests shorten this, so that they need not wait for the deletion of a key. */
+  private static final Duration DEADLINES_INTERVAL =
+      Duration.ofMillis(Long.getLong("coffer.key-deadlines.ms", 60_000));
+
   private static final Duration KEY_USES_INTERVAL = Duration.ofSeconds(30);
   private static final Duration CERTIFICATE_INTERVAL = Duration.ofHours(1);
 
