@@ -3,6 +3,21 @@ rule_files: [alerts.yaml]
 evaluation_interval: 1m
 
 tests:
+  - name: backups stop
+    interval: 4m
+    input_series:
+      - { series: 'coffer_backup_last_success_timestamp_seconds{job="coffer", instance="a"}', values: '60x600' }
+      - { series: 'coffer_backup_last_success_timestamp_seconds{job="never", instance="b"}', values: '0x600' }
+    alert_rule_test:
+      - { eval_time: 35h, alertname: CofferBackupOverdue }
+      - eval_time: 37h
+        alertname: CofferBackupOverdue
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: coffer }
+            exp_annotations:
+              summary: coffer has had no complete backup for 36 hours
+              description: Look at the output of the last "coffer backup".
+
   - name: A node is slow for a moment, and later half of the time.
     interval: 1m
     input_series:

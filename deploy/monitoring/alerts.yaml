@@ -262,6 +262,13 @@ groups:
           summary: '{{ $labels.job }} has dropped events ({{ $value }})'
           description: They exceeded a target's limit, or their target was deleted. "coffer status" names the targets.
 
+      - alert: CofferBackupOverdue
+        expr: time() - max by (job) (coffer_backup_last_success_timestamp_seconds > 0) > 36 * 3600
+        labels: { severity: ticket }
+        annotations:
+          summary: '{{ $labels.job }} has had no complete backup for 36 hours'
+          description: Look at the output of the last "coffer backup".
+
       - alert: CofferAuditLost
         expr: increase(coffer_audit_lost_total[6h]) > 0
         labels: { severity: ticket }

@@ -59,6 +59,13 @@ resources:
 # What a zone does when it has more nodes than machines: ScheduleAnyway or DoNotSchedule.
 whenUnsatisfiable: ScheduleAnyway
 
+# A CronJob that backs the cluster up through its first pod, and then prunes old backups.
+backup:
+  to: ""                         # s3://BUCKET/PREFIX in another store; empty: no backups
+  secret: ""                     # a Secret with AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and, unless on AWS, AWS_ENDPOINT_URL
+  schedule: "0 2 * * *"
+  keep: 30
+
 service:
   type: ClusterIP
   port: 9000
