@@ -69,26 +69,17 @@ final class DamagedIndexBackupIT {
 
   @Test
   void damagedTableIsTakenFromAMirror() throws Exception {
-    var data = folder.resolve("data");
-    var withOneDrive = StartedServer.embeddedIn(data);
-    try {
-      fill(withOneDrive);
-    } finally {
-      withOneDrive.stop();
-    }
-    // A new mirror gets the tables at once.
+
     try (var node =
-        StartedServer.embeddedIn(
-            data, "--drive=" + Files.createDirectory(folder.resolve("drive")))) {
-      var table = node.data().relativize(largestTable(node.data()));
-      JoinedNodes.await(
-          node, status -> Files.exists(folder.resolve("drive/mirror").resolve(table)));
+        StartedServer.embedded("--drive=" + Files.createDirectory(folder.resolve("drive")))) {
+      fill(node);
+      JoinedNodes.await(node, status -> status.healthy());
+      assertExit(0, "backup --to %s --data %s", folder.resolve("flushed"), node.data());
       damageRow(node.data());
 
       var place = folder.resolve("place");
       assertTrue(
-          assertExit(0, "backup --to %s --data %s", place, node.data())
-              .contains("taking another copy"));
+          assertExit(0, "backup --to %s --data %s", place, node.data()).contains("from a mirror"));
 
       restore(0, node, place, "");
       assertEquals(OBJECTS, readRestored("kept"));
@@ -132,12 +123,6 @@ final class DamagedIndexBackupIT {
           object -> assertEquals(object.key(), UserClients.read(s3, bucket, object.key())));
       return listed.size();
     }
-  }
-
-  private static Path largestTable(Path data) throws IOException {
-    return tables(data).stream()
-        .max(Comparator.comparingLong(file -> file.toFile().length()))
-        .orElseThrow();
   }
 
   private static List<Path> tables(Path data) throws IOException {

@@ -20,6 +20,7 @@ import coffer.node.backup.service.NodeCall;
 import coffer.node.backup.service.NodeCall.Description;
 import coffer.node.backup.service.NodeCall.Frozen;
 import coffer.node.backup.service.NodeCall.SavedFile;
+import coffer.node.config.StartException;
 import coffer.node.index.LastBackup;
 import coffer.node.runtime.pace.Heartbeat;
 import coffer.node.runtime.rocksdb.RowFiles;
@@ -31,6 +32,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -39,7 +41,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * A backup of the cluster of a running node. First the rows of each group are saved as of one
@@ -51,12 +55,14 @@ import java.util.function.Consumer;
 public final class Backup {
   private static final String TABLE = ".sst";
 
-  /** How often a backup begins again because a node's index was damaged. */
-  private static final int RESTARTS_MAX = 4;
+  /** How long the node may take to verify its index and to restart from a mirror. */
+  private static final Duration REPLACEMENT_MAX = Duration.ofMinutes(30);
 
-  /** A node's index is damaged, and another node has the same rows. */
-  private static final class OtherNodeException extends IOException {
-    OtherNodeException(String message) {
+  private static final Duration RETRY_PAUSE = Duration.ofSeconds(3);
+
+  /** A node's index is damaged, and another node or a mirror has the same rows. */
+  private static final class DamagedReplicaException extends IOException {
+    DamagedReplicaException(String message) {
       super(message);
     }
   }
@@ -102,14 +108,37 @@ public final class Backup {
   public static Manifest run(
       Path data, BackupPlace place, long bytesPerSecond, Clock clock, Consumer<String> progress)
       throws IOException {
-    for (int restarts = 0; ; restarts++) {
+    return run(() -> data, place, bytesPerSecond, clock, progress);
+  }
+
+  /**
+   * Makes a backup, and begins again if the node has to replace its index.
+   *
+   * @param data finds the folder of the node, which changes when it restarts from a mirror
+   */
+  public static Manifest run(
+      Supplier<Path> data,
+      BackupPlace place,
+      long bytesPerSecond,
+      Clock clock,
+      Consumer<String> progress)
+      throws IOException {
+    try {
+      return attempt(data.get(), place, bytesPerSecond, clock, progress);
+    } catch (DamagedReplicaException damaged) {
+      progress.accept(damaged.getMessage() + ": taking the index from a mirror or another node");
+    }
+    long deadline = System.nanoTime() + REPLACEMENT_MAX.toNanos();
+    var heartbeat = new Heartbeat(progress);
+    while (true) {
       try {
-        return attempt(data, place, bytesPerSecond, clock, progress);
-      } catch (OtherNodeException damaged) {
-        if (restarts == RESTARTS_MAX) {
-          throw damaged;
+        return attempt(data.get(), place, bytesPerSecond, clock, progress);
+      } catch (IOException | StartException notYet) {
+        if (System.nanoTime() - deadline > 0 || Thread.currentThread().isInterrupted()) {
+          throw notYet;
         }
-        progress.accept(damaged.getMessage() + ": taking the index of another node");
+        heartbeat.offer(() -> "trying again: " + Reason.of(notYet));
+        LockSupport.parkNanos(RETRY_PAUSE.toNanos());
       }
     }
   }
@@ -331,10 +360,10 @@ public final class Backup {
         var damage = file.name() + " in the index of " + group + " is damaged";
         switch (node.call(
             new NodeCall.ReportDamage(job, group, file.name()), NodeCall.Replacement.class)) {
-          case OTHER_NODE -> throw new OtherNodeException(damage);
+          case OTHER_REPLICA -> throw new DamagedReplicaException(damage);
           case NONE -> progress.accept(damage + ", and the store has no other copy");
           case SAME_FILE -> {
-            progress.accept(damage + ": taking another copy");
+            progress.accept(damage + " as it was read: reading it again");
             fetch(source, local);
             intact = RowFiles.isIntact(local);
           }

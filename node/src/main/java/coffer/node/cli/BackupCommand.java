@@ -138,7 +138,7 @@ final class BackupCommand implements Runnable {
     var settings = folder.settings();
     var made =
         Backup.run(
-            settings.data(),
+            () -> folder.settings().data(),
             named,
             Quantities.rate("--limit", limit),
             Clock.systemUTC(),
@@ -161,7 +161,7 @@ final class BackupCommand implements Runnable {
                   + " lost")
               .formatted(Count.of(made.unreadable(), "blob")));
     }
-    if (hasTwoHistories(settings.data())) {
+    if (hasTwoHistories(folder.settings().data())) {
       throw new StartException(
           "the store has two histories, and the backup has only one: see coffer status, and prune"
               + " no backups");

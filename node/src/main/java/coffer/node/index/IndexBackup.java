@@ -56,11 +56,6 @@ public final class IndexBackup {
     of(group).checkpoint(folder);
   }
 
-  /** The name of a group's folder, which is the same in the mirrors. */
-  public String folderName(String group) {
-    return String.valueOf(of(group).directory().getFileName());
-  }
-
   /** Reports a damaged file, and returns whether the rows will be replaced from another node. */
   public boolean reportDamage(String group, String file) {
     return of(group).health().found(RowFiles.damage("a backup found " + file + " damaged"));

@@ -6,6 +6,10 @@ import coffer.node.config.DataFolder;
 import coffer.node.config.MirrorPaths;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.RootCredentials;
+import coffer.node.folder.part.Part;
+import coffer.node.storage.drive.DriveStatus;
+import java.nio.file.Files;
+import java.util.List;
 import java.util.Optional;
 
 /** The start of a node's {@link BackupService}, on its socket and towards other nodes. */
@@ -45,15 +49,18 @@ final class NodeBackups {
             base.index(),
             base.blobs(),
             base.disk(),
-            () ->
-                base.disk().status().stream()
-                    .map(
-                        drive ->
-                            drive.dataFolder() ? drive.path() : MirrorPaths.mirror(drive.path()))
-                    .toList(),
+            () -> others.isEmpty() && hasMirror(base.disk().status()),
             rootKey,
             kept.map(RootCredentials::credentials),
             others),
         base.hold());
+  }
+
+  private static boolean hasMirror(List<DriveStatus> drives) {
+    return drives.stream()
+            .map(drive -> drive.dataFolder() ? drive.path() : MirrorPaths.mirror(drive.path()))
+            .filter(home -> Files.isDirectory(Part.INDEX.in(home)))
+            .count()
+        > 1;
   }
 }

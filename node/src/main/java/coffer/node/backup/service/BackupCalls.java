@@ -22,7 +22,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -58,11 +57,6 @@ final class BackupCalls {
 
   /** The node that has the saved files, by job and group. */
   private final Map<String, Member> remote = new ConcurrentHashMap<>();
-
-  /**
-   * A standalone node restarts when it learns of damage, so it is told when the backup has ended.
-   */
-  private final Set<NodeCall.ReportDamage> unreported = ConcurrentHashMap.newKeySet();
 
   BackupCalls(BackupService.Dependencies node, GarbageHold hold) {
     this.node = node;
@@ -111,11 +105,7 @@ final class BackupCalls {
         hold.end(job);
         remote.keySet().removeIf(known -> known.startsWith(job));
         frozen.release(job);
-        for (var damage : List.copyOf(unreported)) {
-          if (damage.job().equals(job) && unreported.remove(damage)) {
-            node.index().backup().reportDamage(damage.group(), damage.name());
-          }
-        }
+
         yield here ? NOTHING : broadcast(new NodeCall.Release(job, true));
       }
       case NodeCall.Freeze(var job, var group)
@@ -214,14 +204,10 @@ final class BackupCalls {
     if (frozen.isIntact(damage)) {
       return NodeCall.Replacement.SAME_FILE;
     }
-    if (node.others().isPresent()) {
-      return node.index().backup().reportDamage(damage.group(), damage.name())
-          ? NodeCall.Replacement.OTHER_NODE
-          : NodeCall.Replacement.NONE;
-    }
-    unreported.add(damage);
-    return frozen.replaceFromMirror(damage, node.mirrors().get())
-        ? NodeCall.Replacement.SAME_FILE
+    // A member fetches the rows of another node, and a standalone node restarts from a mirror.
+    boolean replicated = node.index().backup().reportDamage(damage.group(), damage.name());
+    return replicated || node.mirrored().getAsBoolean()
+        ? NodeCall.Replacement.OTHER_REPLICA
         : NodeCall.Replacement.NONE;
   }
 

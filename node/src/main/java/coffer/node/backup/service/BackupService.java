@@ -27,7 +27,6 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -38,7 +37,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -83,7 +82,7 @@ public final class BackupService implements PeerHandler, AutoCloseable {
   /**
    * The parts of the node that backups use.
    *
-   * @param mirrors the folders that may have a mirror of a standalone node's index
+   * @param mirrored whether another drive of a standalone node has a mirror of its index
    * @param credentials the root credentials, if Coffer made them
    * @param others the other nodes; empty for a standalone node
    */
@@ -95,7 +94,7 @@ public final class BackupService implements PeerHandler, AutoCloseable {
       IndexNode index,
       BlobStore blobs,
       LocalBlobs disk,
-      Supplier<List<Path>> mirrors,
+      BooleanSupplier mirrored,
       RootKey rootKey,
       Optional<Credentials> credentials,
       Optional<Others> others) {

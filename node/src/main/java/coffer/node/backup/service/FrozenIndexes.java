@@ -6,7 +6,6 @@ import coffer.node.backup.format.BlobList;
 import coffer.node.backup.service.NodeCall.Listed;
 import coffer.node.backup.service.NodeCall.SavedFile;
 import coffer.node.config.DataFolder;
-import coffer.node.folder.part.Part;
 import coffer.node.index.IndexBackup;
 import coffer.node.index.SavedIndex;
 import coffer.node.index.record.Extent;
@@ -17,7 +16,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -148,28 +146,7 @@ public final class FrozenIndexes {
   }
 
   boolean isIntact(NodeCall.ReportDamage file) {
-    return RowFiles.isIntact(path(file));
-  }
-
-  /** Replaces a saved file by an intact copy from one of the mirrors, if there is one. */
-  boolean replaceFromMirror(NodeCall.ReportDamage file, List<Path> mirrors) throws IOException {
-    var damaged = path(file);
-    for (var mirror : mirrors) {
-      var copy = Part.INDEX.in(mirror).resolve(index.folderName(file.group())).resolve(file.name());
-      // A mirror's copy has the time of the original, which tells it from an older file of that
-      // name.
-      if (copy.toFile().lastModified() == damaged.toFile().lastModified()
-          && copy.toFile().length() == Files.size(damaged)
-          && RowFiles.isIntact(copy)) {
-        Files.copy(copy, damaged, StandardCopyOption.REPLACE_EXISTING);
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private Path path(NodeCall.ReportDamage file) {
-    return folder(file.job(), file.group()).resolve(checked(file.name()));
+    return RowFiles.isIntact(folder(file.job(), file.group()).resolve(checked(file.name())));
   }
 
   void release(String job) {

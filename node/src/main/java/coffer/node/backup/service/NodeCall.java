@@ -67,10 +67,10 @@ public sealed interface NodeCall {
 
   /** Where an intact copy of a damaged file is. */
   enum Replacement {
-    /** The saved file is intact now, and can be read again. */
+    /** The saved file is intact on the disk, and can be read again. */
     SAME_FILE,
-    /** The next {@link Freeze} takes the rows of another node. */
-    OTHER_NODE,
+    /** A later {@link Freeze} takes the rows of another node, or of a mirror. */
+    OTHER_REPLICA,
     NONE
   }
 
