@@ -45,15 +45,23 @@ class Checks:
     def all_nodes(self) -> list[Node]:
         return self.cluster.members + self.cluster.removed
 
+    def best_connected_first(self) -> list[Node]:
+        return sorted(self.cluster.members, key=lambda node: -sum(node in majority for majority in self.majorities))
+
     def majority_writes(self, majorities: list[list[Node]], began: float) -> None:
         self.majorities = majorities
         for node in self.all_nodes():
             if not any(node in majority for majority in majorities):
                 # This may fail, but what it acknowledges must be kept.
                 self.background.submit(self.objects.write, node)
-        self.writers, self.resume_seconds = self.await_writes(majorities, began)
-        if self.resume_seconds > self.limits.resume:
-            raise Failure(f"writes resumed after {self.resume_seconds:.1f} s, and the limit is {self.limits.resume:g} s")
+        self.find_writers(began)
+
+    def find_writers(self, began: float) -> None:
+        self.writers, seconds = self.await_writes(self.majorities, began)
+        if self.resume_seconds is None:
+            self.resume_seconds = seconds
+        if seconds > self.limits.resume:
+            raise Failure(f"writes resumed after {seconds:.1f} s, and the limit is {self.limits.resume:g} s")
 
     def await_writes(self, groups: list[list[Node]], began: float) -> tuple[list[Node], float]:
         """Writes until all nodes of one group have stored an object of each form. Returns that group, and the seconds it took."""
@@ -120,7 +128,7 @@ class Checks:
         in_parallel(lambda node: within(self.limits.revocation, partial(refuses, node)), self.cluster.removed)
 
     def revoke(self, keys: Keys) -> None:
-        within(self.limits.settle, partial(keys.revoke, self.writers[0]))
+        within(self.limits.settle, partial(keys.revoke, self.best_connected_first()[0]))
         time.sleep(self.limits.revocation)
 
     def revoked_keys_fail(self, keys: Keys) -> None:
@@ -145,9 +153,8 @@ class Checks:
             raise Failure(f"{adviser.name} allowed stopping {node.name}; {failure}") from failure
 
     def riskiest_allowed_stop(self) -> tuple[Node, Node]:
-        # A node that belongs to every connected majority leaves only nodes behind that the fault keeps apart.
-        candidates = sorted(self.cluster.members, key=lambda node: -sum(node in majority for majority in self.majorities))
-        pairs = [(adviser, node) for node in candidates for adviser in self.all_nodes()]
+        # Stopping the best connected node leaves those behind that the fault keeps apart.
+        pairs = [(adviser, node) for node in self.best_connected_first() for adviser in self.all_nodes()]
         for pair in itertools.compress(pairs, in_parallel(succeeds, [partial(require_ok_to_stop, *pair) for pair in pairs])):
             return pair
         raise Failure("no stop is allowed")

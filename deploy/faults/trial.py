@@ -62,6 +62,9 @@ class Trial:
             return
         time.sleep(max(0, fault.began + self.hold_seconds - time.monotonic()))
         self.revoked = self.passes("revocation", partial(checks.revoke, keys))
+        if len(fault.majorities) > 1:
+            # A node that has missed the revocation must refuse requests from now on, and leave them to the other majority.
+            self.passes("majority", partial(checks.find_writers, time.monotonic()))
         self.check_service(keys, checks.writers)
         self.passes("ok-to-stop", checks.allowed_stop_is_safe)
 
