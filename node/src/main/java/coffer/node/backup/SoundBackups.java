@@ -9,9 +9,9 @@ import coffer.node.backup.place.PlaceFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.HashSet;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.stream.Stream;
 
 /** Finds out whether a prune would remove the last backup that can be restored in full. */
@@ -39,8 +39,8 @@ final class SoundBackups {
    * The newest sound backup among those that are due, if none of those that stay is sound. It
    * usually reads the index of one backup, and the blobs that were new in it.
    */
-  static Optional<String> toKeep(PlaceFiles files, SortedSet<String> staying, SortedSet<String> due)
-      throws IOException {
+  static Optional<String> toKeep(
+      PlaceFiles files, NavigableSet<String> staying, NavigableSet<String> due) throws IOException {
     if (due.isEmpty()) {
       return Optional.empty();
     }

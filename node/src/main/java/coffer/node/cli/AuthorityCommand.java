@@ -98,7 +98,7 @@ final class AuthorityCommand {
       }
       if (prepare) {
         return "coffer: tls/ca.pem has both authorities. Give it to the clients, then run coffer"
-                   + " authority rotate --finish\n";
+            + " authority rotate --finish\n";
       }
       return "coffer: the nodes that have confirmed refuse the old authority and its join tokens\n"
           + (report.usedByClients()

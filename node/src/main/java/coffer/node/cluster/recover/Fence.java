@@ -64,10 +64,10 @@ public final class Fence implements PeerHandler {
     return shutsOut(folder.nodeId())
         ? Optional.of(
             ("this node is fenced: it was removed from its cluster by coffer decommission, by"
-                    + " coffer recover, or by a node that has replaced it, and %s is not served any"
-                    + " more. To use this machine again, move that folder away, and start the node"
-                    + " with an empty one and --join. To give back its shards, first move its folder"
-                    + " chunks into the empty one")
+                 + " coffer recover, or by a node that has replaced it, and %s is not served any"
+                 + " more. To use this machine again, move that folder away, and start the node"
+                 + " with an empty one and --join. To give back its shards, first move its folder"
+                 + " chunks into the empty one")
                 .formatted(folder.path()))
         : Optional.empty();
   }

@@ -76,8 +76,8 @@ public final class HandshakeFailures {
       return theirs == ours
           ? "its certificate is from an unknown certificate authority"
           : ("its certificate is from generation %d of the certificate authority, and this node has"
-                 + " generation %d; %s node has missed a rotation, and needs a start with --join"
-                 + " and a new token")
+                  + " generation %d; %s node has missed a rotation, and needs a start with --join"
+                  + " and a new token")
               .formatted(theirs, ours, theirs < ours ? "that" : "this");
     }
     var clocks =
