@@ -122,6 +122,13 @@ final class RekeyIT {
                 .uploadId(upload)
                 .multipartUpload(parts -> parts.parts(listed)));
     assertReadable(BUCKET, "open");
+
+    assertHas(coffer("retire-key", old, "--to", next, "--dry-run"), "exit 0");
+    assertHas(coffer(move), "exit 0");
+    kms.enableKey(b -> b.keyId(old));
+    put("late", old);
+    kms.disableKey(b -> b.keyId(old));
+    assertHas(coffer(move), "would make unreadable objects readable", "exit 1");
   }
 
   private void directoryBucketKeepsItsKeyWhileObjectsAreRenamed() {

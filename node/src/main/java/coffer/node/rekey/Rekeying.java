@@ -1,6 +1,7 @@
 package coffer.node.rekey;
 
 import coffer.admin.AdminException;
+import coffer.kms.ring.KeyState;
 import coffer.node.cluster.status.ActivityText;
 import coffer.node.index.FeatureCheck;
 import coffer.node.rekey.NodeSteps.Action;
@@ -51,6 +52,11 @@ final class Rekeying {
   /** Reports what {@link #run} would do, and changes nothing. */
   void preview() {
     var obstacle = prepare();
+    if (hasMoved()) {
+      reporter.send(Kind.COMPLETE.of(completion()));
+      return;
+    }
+    keys.requireSafeTarget(leak);
     obstacle.map(Kind.OBSTACLE::of).ifPresent(reporter::send);
     var run = resumable();
     var findings = count(run);
@@ -75,6 +81,11 @@ final class Rekeying {
     if (obstacle.isPresent()) {
       throw AdminException.conflict(obstacle.get());
     }
+    if (hasMoved()) {
+      finish(new Findings());
+      return;
+    }
+    keys.requireSafeTarget(leak);
     rotate();
     // These are as urgent as the objects, which may take days.
     reportManualSteps(stored);
@@ -90,6 +101,21 @@ final class Rekeying {
       left = reencrypt();
     }
     progress.report();
+    finish(left);
+  }
+
+  /** Whether an earlier call has completed this move, and the old key is still out of use. */
+  private boolean hasMoved() {
+    var targetArn = leak.targetArn();
+    return targetArn != null
+        && stored
+            .filter(run -> run.stage() == Stage.COMPLETE && targetArn.equals(run.disabledFor()))
+            .isPresent()
+        && keys.of(leak).stream().noneMatch(key -> key.state() == KeyState.ENABLED)
+        && count(stored).isEmpty();
+  }
+
+  private void finish(Findings left) {
     left.report(reporter);
     // What has been re-encrypted is protected even if other objects cannot be.
     if (erase() && left.isEmpty()) {
@@ -110,7 +136,6 @@ final class Rekeying {
     own.index().require(FeatureCheck.KEY_STATE).toCompletableFuture().join();
     var standings = nodes.synchronize().values();
     stored = runs.find(leak);
-    keys.requireSafeTarget(leak);
     var fingerprint = own.rootKey().fingerprint();
     if (!leak.isOfRootKey()) {
       return Optional.empty();
