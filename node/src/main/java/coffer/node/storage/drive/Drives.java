@@ -1,5 +1,6 @@
 package coffer.node.storage.drive;
 
+import coffer.kms.stage.Reason;
 import coffer.kms.stage.Timeline;
 import coffer.metrics.CallTimes;
 import coffer.node.peer.partition.Catalogue;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -388,8 +390,13 @@ public final class Drives implements LocalBlobs, AutoCloseable {
     }
     var remains = new ArrayList<String>();
     for (var open : set.inService()) {
-      if (!open.disk.eraseDeleted()) {
-        remains.add("drive " + open.drive.name() + " has a table that is damaged or in use");
+      try {
+        if (!open.disk.eraseDeleted()) {
+          remains.add("drive " + open.drive.name() + " has a table that is damaged or in use");
+        }
+      } catch (CompletionException failed) {
+        // A full or failing drive must not keep the others from being erased.
+        remains.add("drive " + open.drive.name() + " cannot be erased: " + Reason.of(failed));
       }
       try (var setAside = Files.newDirectoryStream(open.drive.folder.path(), "chunks.damaged-*")) {
         setAside.forEach(folder -> remains.add(folder + " was set aside as damaged: delete it"));
