@@ -52,7 +52,9 @@ public final class JoinClient {
         throw new StartException("cannot join " + where + ": " + Reason.of(untrusted));
       }
       throw new StartException(
-          where
+          "either the join token is from before a rotation of the certificate authority (get a new"
+              + " one with coffer token), or "
+              + where
               + " does not belong to the cluster that issued the join token, or to cluster id "
               + clusterId
               + ": "

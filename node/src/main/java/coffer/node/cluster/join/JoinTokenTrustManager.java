@@ -27,9 +27,7 @@ final class JoinTokenTrustManager implements X509TrustManager {
         return;
       }
     }
-    throw new CertificateException(
-        "the certificate does not belong to the cluster that issued the join token, or the token is"
-            + " from before a rotation of the certificate authority");
+    throw new CertificateException("its certificate is not from the token's authority");
   }
 
   @Override

@@ -158,7 +158,9 @@ final class JoinTest {
   void nodeOfOtherAuthorityIsNotContacted() {
     var theirs = PeerNode.authority(folder.resolve("theirs"));
     var token = JoinTokens.make(rootKey, CLUSTER, theirs, Duration.ofHours(1), CLOCK);
-    assertTrue(refusal(CLUSTER, token).contains("does not belong to the cluster"));
+    var message = refusal(CLUSTER, token);
+    assertTrue(message.contains("does not belong to the cluster"), message);
+    assertTrue(message.contains("get a new one with coffer token"), message);
   }
 
   @Test
