@@ -4,7 +4,6 @@ import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerHandler;
 import coffer.node.peer.partition.BlobList;
 import coffer.node.peer.partition.Difference;
-import coffer.node.peer.partition.ListedBlob;
 import coffer.node.peer.partition.Share;
 import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.PieceId;
@@ -291,10 +290,13 @@ public final class Healing implements DamageReports, AutoCloseable {
     }
   }
 
-  /** A node that was away for a while misses mostly blobs of objects that were overwritten. */
+  /**
+   * A node that was away for a while misses mostly blobs of objects that were overwritten. After a
+   * leak, such a blob may even be collected before it is checked.
+   */
   private boolean isNeeded(BlobPieces blob) {
     return !parts.list().complete()
-        || parts.list().find(blob.blobId()).filter(ListedBlob::garbage).isEmpty();
+        || parts.list().find(blob.blobId()).filter(listed -> !listed.garbage()).isPresent();
   }
 
   /** Surplus pieces are left to the deletions. */

@@ -96,6 +96,20 @@ final class HealingTest {
   }
 
   @Test
+  void blobThatIsCollectedBeforeItsCheckIsNotLost() {
+    var blob = write(100);
+    tick();
+    cluster.nodes.forEach(node -> node.disk.blobs.remove(blob));
+    healing(holder(blob, 0)).applied(REGION, blob);
+
+    for (int second = 0; second < 10; second++) {
+      cluster.pass(Duration.ofSeconds(1));
+      tick();
+      assertEquals(0, lost());
+    }
+  }
+
+  @Test
   void damageThatTheScrubFindsInGarbageDoesNotCount() {
     var blob = write(100);
     garbage.add(blob);
@@ -128,6 +142,7 @@ final class HealingTest {
     tick();
     var blob = write(100);
     rows.add(blob);
+    cluster.list.catchUp();
     var target = holder(blob, 0);
     target.disk.blobs.remove(blob);
     healing(target).applied(REGION, blob);
