@@ -178,7 +178,7 @@ def replace(cluster: Cluster, nodes: list[Node], killed: bool) -> None:
 def recover(cluster: Cluster, nodes: list[Node], killed: bool) -> None:
     survivor, lost = nodes[FOLLOWER], [nodes[LEADER], nodes[THIRD]]
     with presumed_dead(cluster, lost, killed), removing(cluster, lost):
-        kernel.run(cluster.launcher, "recover", f"--data={survivor.data}", "--wait=5s", "--yes")
+        kernel.run(cluster.launcher, "recover", f"--data={survivor.data}", "--yes")
         survivor.await_start()
     # The two nodes are a majority of the old cluster. The manual warns that their writes are lost until they hear of the recovery.
     deadline = time.monotonic() + FENCE_SECONDS
