@@ -53,6 +53,7 @@
               <skip>false</skip>
               <includes>
                 <include>**/BothModes.class</include>
+                <include>**/KmsFixture*.class</include>
                 <include>**/MemoryKeyRing*.class</include>
                 <include>**/MovableClock*.class</include>
               </includes>
