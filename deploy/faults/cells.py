@@ -2,6 +2,7 @@
 
 import contextlib
 import itertools
+import logging
 import time
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
@@ -178,7 +179,7 @@ def replace(cluster: Cluster, nodes: list[Node], killed: bool) -> None:
 def recover(cluster: Cluster, nodes: list[Node], killed: bool) -> None:
     survivor, lost = nodes[FOLLOWER], [nodes[LEADER], nodes[THIRD]]
     with presumed_dead(cluster, lost, killed), removing(cluster, lost):
-        kernel.run(cluster.launcher, "recover", f"--data={survivor.data}", "--yes")
+        logging.info("%s", kernel.run(*survivor.command("recover", f"--data={survivor.data}", "--yes")))
         survivor.await_start()
     # The two nodes are a majority of the old cluster. The manual warns that their writes are lost until they hear of the recovery.
     deadline = time.monotonic() + FENCE_SECONDS

@@ -47,10 +47,14 @@ class Node(Client):
     def place(self) -> list[str]:
         return [f"--data={self.data}", f"--zone={ZONE}", f"--cluster-host={self.host}"]
 
+    def command(self, *words: str) -> list[str]:
+        """Returns a command line that runs behind this node's firewall, as it would on the node's machine."""
+        return ["setpriv", f"--regid={self.unix_group}", "--clear-groups", "--pdeathsig=KILL", str(self.launcher), *words]
+
     def start(self, *options: str) -> None:
         """Call this on the main thread: the kernel kills the node when the thread that started it ends."""
-        words = ["setpriv", f"--regid={self.unix_group}", "--clear-groups", "--pdeathsig=KILL", str(self.launcher), "serve", "--tls"]
-        words += [*self.place(), f"--port={self.port}", *(f"--drive={drive}" for drive in self.drives[1:]), *options]
+        drives = [f"--drive={drive}" for drive in self.drives[1:]]
+        words = self.command("serve", "--tls", *self.place(), f"--port={self.port}", *drives, *options)
         with self.log.open("a") as log:
             self.process = subprocess.Popen(words, stdin=subprocess.DEVNULL, stdout=log, stderr=log, start_new_session=True)
 
