@@ -24,6 +24,7 @@ final class RootKeyUsesTest {
           Map.entry("JoinTokens", "Keys of join tokens"),
           Map.entry("AuditKeys", "Keys that authenticate"),
           Map.entry("FolderBinding", "Keys that authenticate"),
+          Map.entry("OwnSettingDigests", "Key with which nodes compare"),
           Map.entry("NodeSecrets", "Keys of backups"),
           Map.entry("RootKeySealer", "Material of symmetric KMS keys"),
           Map.entry("RootCredentialsRow", "Generated root credentials"),

@@ -58,7 +58,7 @@ final class BoundRows implements AutoCloseable {
    * root key, then under the earlier ones. None where rows are not authenticated.
    */
   List<RowBinding> bindings(String group) {
-    var purpose = RowBinding.purpose(group);
+    var purpose = IndexBackup.rowKeyPurpose(group);
     var keys = new ArrayList<byte[]>();
     key.ifPresent(
         known -> {

@@ -38,6 +38,13 @@ public final class IndexBackup {
     this.bound = bound;
   }
 
+  /**
+   * The purpose for which the key of a group's authentication codes is derived from the root key.
+   */
+  public static String rowKeyPurpose(String group) {
+    return "coffer/index-rows/v1/" + group;
+  }
+
   /** The groups that this node has a replica of. */
   public Set<String> groups() {
     return rows.keySet();

@@ -5,7 +5,7 @@ import coffer.kms.rootkey.RootKey;
 import coffer.kms.rootkey.RootKeyCheck;
 import coffer.kms.rootkey.RootKeys;
 import coffer.node.config.RootCredentials;
-import coffer.node.index.row.RowBinding;
+import coffer.node.index.IndexBackup;
 import coffer.store.identity.ConfiguredIdentities.Credentials;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -72,7 +72,7 @@ public final class NodeSecrets {
 
   /** The key of the authentication codes of a group's rows. */
   public byte[] rowKey(String group) {
-    return rootKey.derive(RowBinding.purpose(group), RowBinding.KEY_BYTES);
+    return rootKey.derive(IndexBackup.rowKeyPurpose(group), 32);
   }
 
   /** A code over the text that only a holder of the root key can make. */

@@ -117,9 +117,4 @@ public final class RowBinding {
   public static byte[] unchecked(byte[] stored) {
     return isBound(stored) ? Arrays.copyOfRange(stored, headOf(stored), stored.length) : stored;
   }
-
-  /** The purpose for which the key of a group's codes is derived from the root key. */
-  public static String purpose(String group) {
-    return "coffer/index-rows/v1/" + group;
-  }
 }

@@ -95,6 +95,8 @@ final class WireNamesTest {
       Part(number, size, etag, lastModified, checksum)
       PartInfo(number, size, checksum)
       Parts(parts)
+      Placed(blobs, write)
+      PlacedBlob(scope, blobId, holders, needed, spare)
       Provenance(position, isNull, lastModified, etag, sourceVersion, replica)
       PurgeOutbox(outbox, last)
       Put(bucket, record, condition)
