@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.leniency.BothModes;
 import coffer.leniency.Leniency;
 import coffer.leniency.Strictness;
+import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.folder.part.Part;
 import coffer.node.runtime.Folders;
+import coffer.store.event.Bound;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -61,10 +63,18 @@ final class UpgradeIT {
       throws Exception {
     try (var server = startWithDrives(StoredData.unpack(release, folder))) {
       StoredData.assertHeldBy(release, server);
-      new HealthPages(server.endpoint()).await(status -> status.healthy());
+      new HealthPages(server.endpoint()).await(UpgradeIT::isHealthyButForItsAge);
       server.restart();
       StoredData.assertHeldBy(release, server);
     }
+  }
+
+  /** The saved queue never drops a message, so it counts as full four days after it was saved. */
+  private static boolean isHealthyButForItsAge(ClusterStatus status) {
+    boolean aged =
+        status.backlogs().stream()
+            .anyMatch(queue -> queue.oldestSeconds() >= Bound.USUAL.seconds());
+    return HealthPages.conditions(status).equals(aged ? Map.of("BACKLOG_FULL", 1L) : Map.of());
   }
 
   /** They are lost before the first start, so that release wrote the mirror and the parity. */
