@@ -4,6 +4,7 @@
     stored_data.py fill-more      adds what release 0.3.0 brought: objects to be coded, a queue with messages, a quota
     stored_data.py describe       prints all that it holds as JSON
     stored_data.py compare FILE   fails unless the store still holds what such a description says
+    stored_data.py compare-rotated FILE   the same after a rotation of the root key
 
 Credentials and region come from the environment.
 
@@ -329,6 +330,14 @@ def differences(expected, found, where=""):
         yield f"{where}: was {expected!r}, is {found!r}"
 
 
+def require_renewed_default_keys(expected, found):
+    """A rotation of the root key gives aws/s3 new material. Checks that, and takes it out of the comparison."""
+    for name, key in expected.items():
+        if key["key"]["KeyManager"] == "AWS":
+            assert key["key"].pop("CurrentKeyMaterialId") != found[name]["key"]["CurrentKeyMaterialId"], name
+            del key["rotations"]
+
+
 def main(command, *files):
     s3, kms = client("s3"), client("kms")
     if command == "fill":
@@ -342,7 +351,10 @@ def main(command, *files):
         print(told)
         return 0
     with open(files[0], encoding="utf-8") as file:
-        wrong = list(differences(json.load(file), json.loads(told)))
+        expected, found = json.load(file), json.loads(told)
+    if command == "compare-rotated":
+        require_renewed_default_keys(expected["keys"], found["keys"])
+    wrong = list(differences(expected, found))
     print(*wrong, f"{len(wrong)} differences", sep="\n")
     return 1 if wrong else 0
 

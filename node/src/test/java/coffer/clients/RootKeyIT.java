@@ -268,7 +268,7 @@ final class RootKeyIT {
     rotateUntil(lastCut, store, newKey(0));
 
     try (var server = StartedServer.embeddedIn(store.data())) {
-      StoredData.assertHeldBy(release, server);
+      StoredData.assertHeldAfterRotation(release, server);
       server.stop();
       store.assertNoneLeft(old);
       assertTrue(store.status().endsWith("the rotation is finished"), store.status());

@@ -36,8 +36,18 @@ final class StoredData {
   }
 
   static void assertHeldBy(String release, StartedServer server) throws Exception {
+    compare("compare", release, server);
+  }
+
+  /** Also checks that the rotation of the root key has given {@code aws/s3} new material. */
+  static void assertHeldAfterRotation(String release, StartedServer server) throws Exception {
+    compare("compare-rotated", release, server);
+  }
+
+  private static void compare(String command, String release, StartedServer server)
+      throws Exception {
     var description = TESTS.resolve("resources").resolve("data-" + release + ".json").toString();
-    new PythonScript("stored_data.py", Map.of(), List.of("compare", description))
+    new PythonScript("stored_data.py", Map.of(), List.of(command, description))
         .run(server, server.endpoint("127.0.0.1"), 5);
   }
 
