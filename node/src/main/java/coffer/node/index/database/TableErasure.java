@@ -6,6 +6,7 @@ import coffer.node.index.row.RowKeys;
 import coffer.node.runtime.Folders;
 import coffer.node.runtime.Waiter;
 import coffer.node.runtime.rocksdb.BlobFile;
+import coffer.node.runtime.rocksdb.RowFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -153,19 +154,31 @@ public final class TableErasure {
   }
 
   /**
-   * RocksDB deletes a replaced file when its last reader ends. One that is being written becomes
-   * live.
+   * Waits until each file that is not live has been deleted, or has become live because it was
+   * being written.
    */
   private void awaitDeletions() throws IOException {
     var unused = new HashSet<>(Folders.list(directory));
-    unused.removeIf(file -> !BlobFile.is(file) && !file.toString().endsWith(".sst"));
+    unused.removeIf(file -> !RowFiles.holdsRows(file));
     waiter.until(
         "the deletion of replaced tables",
         () -> {
+          whileOpen(this::deleteObsoleteFiles);
           whileOpen(database::tableFiles).forEach(unused::remove);
           unused.removeIf(Files::notExists);
           return unused.isEmpty();
         });
+  }
+
+  /**
+   * If the last reader of a replaced table was a lookup, RocksDB keeps the file until its next
+   * flush or compaction, which an idle index never has. Allowing deletions again makes it look for
+   * such files.
+   */
+  private boolean deleteObsoleteFiles() throws RocksDBException {
+    database.rocks.disableFileDeletions();
+    database.rocks.enableFileDeletions();
+    return true;
   }
 
   private Set<Path> blobFiles() throws IOException {

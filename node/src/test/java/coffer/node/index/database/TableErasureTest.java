@@ -3,6 +3,7 @@ package coffer.node.index.database;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import coffer.node.index.log.LogPosition;
@@ -15,6 +16,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,8 +53,9 @@ final class TableErasureTest {
 
   private TableErasure erasure() {
     return rows.erasure(
-        (_, condition) -> {
+        (cause, condition) -> {
           while (!condition.holds()) {
+            assertFalse(Thread.currentThread().isInterrupted(), cause);
             LockSupport.parkNanos(1_000_000);
           }
         });
@@ -107,6 +111,34 @@ final class TableErasureTest {
 
   private static byte[] read(IndexRows from, String id) {
     return from.read(view -> view.get(RowKeys.keyRing(id))).orElseThrow();
+  }
+
+  @Test
+  void tableThatALookupHeldDuringTheCompactionIsDeletedToo() throws Exception {
+    var large = RowKeys.keyRing("large");
+    apply(new RowChanges().put(large, value("KEPT", 4 << 20)));
+    var ended = new AtomicBoolean();
+    try (var readers = Executors.newFixedThreadPool(2)) {
+      for (int reader = 0; reader < 2; reader++) {
+        readers.execute(
+            () -> {
+              while (!ended.get()) {
+                read(rows, "large");
+              }
+            });
+      }
+      try {
+        for (int round = 0; round < 20; round++) {
+          apply(new RowChanges().put(RowKeys.keyRing("a"), value("DELETED", 100)));
+          rows.persist();
+          apply(new RowChanges().delete(RowKeys.keyRing("a")));
+          erasure().erase(RowKeys.KEY_RING);
+        }
+      } finally {
+        ended.set(true);
+      }
+    }
+    assertEquals(List.of(), endingsOfFilesWith("DELETED"));
   }
 
   @Test
