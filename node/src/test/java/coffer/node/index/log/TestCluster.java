@@ -57,6 +57,9 @@ public final class TestCluster implements AutoCloseable {
   /** The number of term requests from leaders to voters. */
   final AtomicInteger termsAsked = new AtomicInteger();
 
+  /** Checks the messages of the members that are started from now on. */
+  LogGate gate = LogGate.OPEN;
+
   TestCluster(Path folder, Consumer<RaftProperties> settings) {
     this.folder = folder;
     this.settings = settings;
@@ -122,7 +125,12 @@ public final class TestCluster implements AutoCloseable {
               Map.of(
                   GROUP,
                   new LogGroup(
-                      notebook, founder, TestCluster.this::snapshot, TestCluster.this::term)),
+                      notebook,
+                      founder,
+                      TestCluster.this::snapshot,
+                      TestCluster.this::term,
+                      CatchUp.NONE,
+                      gate)),
               over,
               new Workers(),
               settings);

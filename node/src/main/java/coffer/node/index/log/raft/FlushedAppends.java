@@ -115,6 +115,11 @@ final class FlushedAppends {
     return stored != null && stored.getTerm() != entry.getTerm();
   }
 
+  /** Whether the log's flush index may still count entries that have been replaced. */
+  boolean awaitsTruncation(RaftLog log) {
+    return enqueuing.isLocked() || lastIntactIndex(log) != Long.MAX_VALUE;
+  }
+
   /** The highest index that no queued truncation will remove from the disk. */
   private long lastIntactIndex(RaftLog log) {
     long intact = Long.MAX_VALUE;

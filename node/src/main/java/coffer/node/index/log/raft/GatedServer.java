@@ -45,6 +45,12 @@ final class GatedServer {
     return Objects.requireNonNull(leaders.get(group)).silence();
   }
 
+  /** As {@link FlushedAppends#awaitsTruncation}. */
+  boolean awaitsTruncation(RaftServer.Division division) {
+    var asFollower = appends.get(division.getMemberId().getGroupId());
+    return asFollower != null && asFollower.awaitsTruncation(division.getRaftLog());
+  }
+
   /** A proxy, since only three of the server's dozens of methods matter here. */
   RaftServer around(RaftServer server) {
     InvocationHandler handler =

@@ -1,5 +1,7 @@
 package coffer.node.index.log.raft;
 
+import java.io.IOException;
+import java.util.concurrent.locks.LockSupport;
 import javax.net.ssl.SSLContext;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
@@ -81,18 +83,41 @@ public final class MutualTlsRpc implements RpcType {
     @Override
     public LogAppender newLogAppender(
         RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
-      return new Appender(division, followers.watch(division, leader, follower), follower);
+      return new Appender(division, followers.watch(division, leader, follower), follower, gates);
     }
   }
 
-  /** A log appender that polls a follower less often while that installs a snapshot. */
+  /**
+   * A log appender that waits for its own log's truncation, and polls a follower less often while
+   * that installs a snapshot.
+   */
   private static final class Appender extends GrpcLogAppender {
     private static final long SNAPSHOT_PAUSE_MS = 50;
+    private static final long TRUNCATION_POLL_NANOS = 5_000_000;
+
+    private final GatedServer gates;
 
     private long lastAsked = System.nanoTime() - SNAPSHOT_PAUSE_MS * 1_000_000;
 
-    Appender(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
+    Appender(
+        RaftServer.Division division,
+        LeaderState leader,
+        FollowerInfo follower,
+        GatedServer gates) {
       super(division, leader, follower);
+      this.gates = gates;
+    }
+
+    /**
+     * A new leader with a queued truncation would count its own copies as flushed, so it sends
+     * nothing until then.
+     */
+    @Override
+    public void run() throws IOException {
+      while (isRunning() && gates.awaitsTruncation(getServer())) {
+        LockSupport.parkNanos(TRUNCATION_POLL_NANOS);
+      }
+      super.run();
     }
 
     /** Called once per round, by this appender's thread only. */

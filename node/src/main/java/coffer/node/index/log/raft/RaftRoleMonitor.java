@@ -101,7 +101,7 @@ final class RaftRoleMonitor implements AutoCloseable {
       reopen(log);
       return;
     }
-    LeaderTimeouts.install(division);
+    LeaderTimeouts.update(division);
     var configuration = division.getRaftConf();
     addresses.update(configuration.getAllPeers(RaftPeerRole.FOLLOWER));
     addresses.update(configuration.getAllPeers(RaftPeerRole.LISTENER));

@@ -50,6 +50,7 @@ final class FlushedAppendsTest {
   @TempDir private Path folder;
   private ReplicatedLogs logs;
   private LogDisk disk;
+  private GatedServer gates;
   private RaftServer follower;
 
   /** The log of the present leader, as the term of each entry. */
@@ -63,7 +64,8 @@ final class FlushedAppendsTest {
     logs = newcomer.logs();
     disk = LogDisk.under(logs);
     var addresses = new PeerAddresses(newcomer.transport().locations());
-    follower = new GatedServer(Map.of("g", newcomer.group()), addresses).around(disk.server());
+    gates = new GatedServer(Map.of("g", newcomer.group()), addresses);
+    follower = gates.around(disk.server());
   }
 
   @AfterEach
@@ -82,8 +84,10 @@ final class FlushedAppendsTest {
     assertEquals(1, follower.appendEntriesAsync(heartbeat).join().getFollowerCommit());
     assertThrows(TimeoutException.class, () -> repeated.get(200, TimeUnit.MILLISECONDS));
 
+    assertTrue(gates.awaitsTruncation(follower.getDivision(GROUP)));
     disk.thaw();
     assertTrue(repeated.join());
+    assertFalse(gates.awaitsTruncation(follower.getDivision(GROUP)));
     assertEquals(3, follower.appendEntriesAsync(heartbeat).join().getFollowerCommit());
   }
 
