@@ -60,6 +60,9 @@ public final class Backup {
 
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(3);
 
+  /** Waiting for the node does not cure other failures, such as a full destination. */
+  private static final int OTHER_FAILURES_MAX = 3;
+
   /** A node's index is damaged, and another node or a mirror has the same rows. */
   private static final class DamagedReplicaException extends IOException {
     DamagedReplicaException(String message) {
@@ -97,24 +100,13 @@ public final class Backup {
   }
 
   /**
-   * Makes a backup. Blocks.
+   * Makes a backup, and begins again if the node has to replace its index. Blocks.
    *
-   * @param data the folder of a running node
+   * @param data finds the folder of a running node, which changes when it restarts from a mirror
    * @param bytesPerSecond limit for reading from the node
    * @param progress receives sentences about the progress, and the names of objects that no node
    *     could read
    * @throws IOException when it failed; earlier backups are as they were
-   */
-  public static Manifest run(
-      Path data, BackupPlace place, long bytesPerSecond, Clock clock, Consumer<String> progress)
-      throws IOException {
-    return run(() -> data, place, bytesPerSecond, clock, progress);
-  }
-
-  /**
-   * Makes a backup, and begins again if the node has to replace its index.
-   *
-   * @param data finds the folder of the node, which changes when it restarts from a mirror
    */
   public static Manifest run(
       Supplier<Path> data,
@@ -130,11 +122,19 @@ public final class Backup {
     }
     long deadline = System.nanoTime() + REPLACEMENT_MAX.toNanos();
     var heartbeat = new Heartbeat(progress);
+    int otherFailures = 0;
     while (true) {
       try {
         return attempt(data.get(), place, bytesPerSecond, clock, progress);
       } catch (IOException | StartException notYet) {
-        if (System.nanoTime() - deadline > 0 || Thread.currentThread().isInterrupted()) {
+        boolean ofNode =
+            notYet instanceof DamagedReplicaException
+                || notYet instanceof NodeConnection.CallException
+                || notYet instanceof StartException;
+        otherFailures = ofNode ? 0 : otherFailures + 1;
+        if (otherFailures == OTHER_FAILURES_MAX
+            || System.nanoTime() - deadline > 0
+            || Thread.currentThread().isInterrupted()) {
           throw notYet;
         }
         heartbeat.offer(() -> "trying again: " + Reason.of(notYet));

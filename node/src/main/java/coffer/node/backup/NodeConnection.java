@@ -29,6 +29,13 @@ public final class NodeConnection implements BackupKeys {
   /** The root key that file keys are asked for; null for the node's present one. */
   private volatile @Nullable String rootKey;
 
+  /** The node has refused a call, or has stopped. */
+  static final class CallException extends IOException {
+    CallException(String message, @Nullable Throwable cause) {
+      super(message, cause);
+    }
+  }
+
   private NodeConnection(Path data, SocketChannel socket) {
     this.data = data;
     this.socket = socket;
@@ -86,10 +93,10 @@ public final class NodeConnection implements BackupKeys {
       status = in.readUnsignedByte();
       answer = in.readNBytes(in.readInt());
     } catch (IOException gone) {
-      throw new IOException("the node in " + data + " has stopped", gone);
+      throw new CallException("the node in " + data + " has stopped", gone);
     }
     if (status != BackupService.DONE) {
-      throw new IOException(new String(answer, StandardCharsets.UTF_8));
+      throw new CallException(new String(answer, StandardCharsets.UTF_8), null);
     }
     return answer;
   }
