@@ -133,7 +133,7 @@ final class BackupDamageIT {
     backup(place, 1);
     for (var pack : files(place.resolve("packs"))) {
       if (!whole.contains(pack)) {
-        Harm.CHANGED.to(pack);
+        Files.write(pack, new byte[(int) Files.size(pack)]);
       }
     }
     var data = folder.resolve("data");

@@ -154,8 +154,9 @@ public final class SavedGroups implements AutoCloseable {
   private Optional<String> decrypt(StoredFile file, Path plain) throws IOException {
     var copy = plain.resolveSibling("encrypted");
     Optional<String> damage = Optional.empty();
-    try (var out = Files.newOutputStream(copy)) {
-      verify(place, file, out);
+    try (var out = Files.newOutputStream(copy);
+        var in = place.readDamaged(file.stored())) {
+      verify(in, file.bytes(), file.sha256(), file.stored() + " in " + place, out);
     } catch (FileNotFoundException | DamagedFileException lost) {
       damage = Optional.of(Reason.of(lost));
     }

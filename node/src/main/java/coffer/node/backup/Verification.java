@@ -96,6 +96,7 @@ public final class Verification {
       throws IOException {
     try (var lock = PlaceLock.readOnly(place, clock);
         var scratch = Scratch.temporary()) {
+      place.repair(report);
       var check = new Verification(new PlaceFiles(place, scratch), clock, report);
       if (check.earlier.count() > 0) {
         report.accept(
@@ -198,7 +199,7 @@ public final class Verification {
         });
     bytes += reader.bytes();
     var harm =
-        found.size() == wanted.size() ? ", but everything that is needed has another copy" : "";
+        found.size() == wanted.size() ? ", but everything that is needed has an intact copy" : "";
     damage.forEach("", (why, none) -> report.accept(why + harm));
   }
 
@@ -206,7 +207,7 @@ public final class Verification {
     boolean all = true;
     for (var part : blob.parts()) {
       var pack = part.pack();
-      all &= wasVerified(pack.file(), pack.bytes(), pack.sha256()) || reader.isWhole(pack);
+      all &= wasVerified(pack.file(), pack.bytes(), pack.sha256()) || reader.isIntact(part);
     }
     return all;
   }

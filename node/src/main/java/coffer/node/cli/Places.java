@@ -1,5 +1,6 @@
 package coffer.node.cli;
 
+import coffer.node.backup.format.SecondCopies;
 import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.place.FolderPlace;
 import coffer.node.backup.place.S3Place;
@@ -16,11 +17,11 @@ final class Places {
       throw new StartException(option + " needs a folder or s3://BUCKET/PREFIX");
     }
     if (named.startsWith("s3://")) {
-      return new S3Place(named);
+      return new SecondCopies(new S3Place(named));
     }
     if (named.contains("://")) {
       throw new StartException(option + " " + named + ": only s3:// is supported");
     }
-    return new FolderPlace(UserPath.of(named).toAbsolutePath());
+    return new SecondCopies(new FolderPlace(UserPath.of(named).toAbsolutePath()));
   }
 }

@@ -1,6 +1,7 @@
 package coffer.node.runtime;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
@@ -62,5 +63,25 @@ public final class DamagedFile {
       }
     }
     return bytes.array();
+  }
+
+  /** The whole content. The stream holds nothing that must be closed. */
+  public InputStream stream() {
+    return new InputStream() {
+      private long position;
+
+      @Override
+      public int read() throws IOException {
+        return position < size ? byteAt(position++) : -1;
+      }
+
+      @Override
+      public int read(byte[] into, int offset, int wanted) throws IOException {
+        int length = (int) Math.min(wanted, size - position);
+        System.arraycopy(DamagedFile.this.read(position, length), 0, into, offset, length);
+        position += length;
+        return length == 0 && wanted > 0 ? -1 : length;
+      }
+    };
   }
 }

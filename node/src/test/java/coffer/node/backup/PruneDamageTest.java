@@ -1,5 +1,6 @@
 package coffer.node.backup;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -11,6 +12,8 @@ import coffer.node.backup.format.Manifest.Group;
 import coffer.node.backup.format.Manifest.StoredFile;
 import coffer.node.backup.format.PackWriter;
 import coffer.node.backup.format.PlaceOwner;
+import coffer.node.backup.format.SecondCopies;
+import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.place.FolderPlace;
 import coffer.node.backup.resume.VerifiedFiles;
 import coffer.node.runtime.scratch.Scratch;
@@ -45,7 +48,7 @@ final class PruneDamageTest {
   private static final Clock CLOCK = Clock.systemUTC();
 
   @TempDir private Path folder = Path.of("");
-  private FolderPlace place = new FolderPlace(Path.of(""));
+  private BackupPlace place = new FolderPlace(Path.of(""));
 
   @BeforeEach
   void use() throws IOException {
@@ -158,9 +161,9 @@ final class PruneDamageTest {
     }
     backup("a", ids.toArray(String[]::new));
 
-    assertEquals(110, prune(1).bytes());
+    assertEquals(110 + 2 * Integer.BYTES, prune(1).bytes());
 
-    assertEquals(Set.of(10L), Set.copyOf(place.list("packs").values()));
+    assertEquals(Set.of(10L + Integer.BYTES), Set.copyOf(place.list("packs").values()));
     assertEquals(2, files("directories").size());
     assertEquals(List.of(), problems());
   }
@@ -207,7 +210,7 @@ final class PruneDamageTest {
     interruptVerify(pack, sha256, Duration.ofDays(6));
     var rest = Verification.run(place, List.of("a"), CLOCK);
     assertEquals(List.of(), rest.problems());
-    assertEquals(whole - ChunkLayout.CHUNK_BYTES, rest.bytes());
+    assertEquals(whole - Files.size(folder.resolve(pack)), rest.bytes());
     assertEquals(whole, Verification.run(place, List.of("a"), CLOCK).bytes());
 
     interruptVerify(pack, sha256, Duration.ofDays(8));
@@ -227,6 +230,56 @@ final class PruneDamageTest {
       now[0] = now[0].plusSeconds(60);
       verified.add(file, sha256);
     }
+  }
+
+  @Test
+  void damageToAPackCostsOnlyTheBlobThatItCovers() throws Exception {
+    var three = "03".repeat(16);
+    try (var writer = new PackWriter(place, (file, bytes) -> {})) {
+      for (var blob : List.of(ONE, TWO, three)) {
+        writer.add(blob, 100, 0, new byte[100], 0, 100);
+      }
+      writer.finish();
+    }
+    backup("a", ONE, TWO, three);
+    var pack = files("packs").iterator().next();
+
+    flip(pack);
+    assertEquals(List.of("backup a is missing 1 blob"), problems());
+    Files.write(folder.resolve(pack), Arrays.copyOf(Files.readAllBytes(folder.resolve(pack)), 300));
+    assertEquals(List.of("backup a is missing 2 blobs"), problems());
+  }
+
+  @Test
+  void everyDescribingFileSurvivesTheLossOfEitherCopy() throws Exception {
+    copy(ONE, 1);
+    backup("a", ONE);
+    place = new SecondCopies(place);
+    assertEquals(List.of(), problems());
+    copy(TWO, 1);
+    backup("b", TWO);
+    var describing = new HashSet<>(Set.of("coffer-backups"));
+    for (var kind : List.of("backups", "directories", "copies")) {
+      describing.addAll(files(kind));
+    }
+    assertEquals(10, describing.size());
+
+    for (var name : describing) {
+      var content = Files.readAllBytes(folder.resolve(name));
+      for (boolean deleted : List.of(false, true)) {
+        if (deleted) {
+          Files.delete(folder.resolve(name));
+        } else {
+          flip(name);
+        }
+        assertEquals(2, prune(2).left(), name);
+        assertEquals(List.of(), problems(), name);
+        assertArrayEquals(content, Files.readAllBytes(folder.resolve(name)), name);
+      }
+    }
+    prune(1);
+    assertEquals(List.of("b"), Manifest.ids(place));
+    assertEquals(3, files("copies").size());
   }
 
   @Test

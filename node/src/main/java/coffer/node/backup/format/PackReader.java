@@ -7,9 +7,11 @@ import coffer.node.storage.disk.ChunkLayout;
 import coffer.store.checksum.Hashes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.zip.CRC32C;
 
 /** The reading of packs, each whole and verified. What it finds is noted in the place. */
 public final class PackReader {
@@ -55,24 +57,13 @@ public final class PackReader {
   }
 
   /**
-   * Visits the chunks of a piece; returns false if its pack is missing or damaged.
+   * Visits the chunks of a piece; returns false if it is missing or damaged.
    *
    * @throws IOException when the place does not tell
    */
   public boolean read(PackedBlob.Part part, Chunks visitor) throws IOException {
-    var pack = part.pack();
-    if (!held.equals(pack.name())) {
-      if (checked.get(pack.name()).orElse(WHOLE) == DAMAGED) {
-        return false;
-      }
-      held = "";
-      if (content.capacity() < pack.bytes()) {
-        content = ByteBuffer.allocateDirect((int) Math.max(pack.bytes(), PackWriter.PACK_BYTES));
-      }
-      if (!check(pack, Optional.of(content.clear()))) {
-        return false;
-      }
-      held = pack.name();
+    if (!load(part)) {
+      return false;
     }
     part.piece()
         .forEachChunk(
@@ -81,6 +72,52 @@ public final class PackReader {
               visitor.chunk(number, slice, length);
             });
     return true;
+  }
+
+  /** Reads the pack of a piece into memory, and returns whether the piece is intact. */
+  private boolean load(PackedBlob.Part part) throws IOException {
+    var pack = part.pack();
+    if (!held.equals(pack.name())) {
+      held = "";
+      if (content.capacity() < pack.bytes()) {
+        content = ByteBuffer.allocateDirect((int) Math.max(pack.bytes(), PackWriter.PACK_BYTES));
+      }
+      if (checked.get(pack.name()).orElse(WHOLE) == DAMAGED
+          || !check(pack, Optional.of(content.clear()))) {
+        loadDamaged(pack);
+      }
+      held = pack.name();
+    }
+    return isWhole(pack) || matchesChecksum(part.piece());
+  }
+
+  private void loadDamaged(Pack pack) throws IOException {
+    content.clear();
+    try (var in = Channels.newChannel(files.place().readDamaged(pack.file()))) {
+      while (content.hasRemaining()) {
+        if (in.read(content) < 0) {
+          return;
+        }
+      }
+    } catch (IOException failed) {
+      PlaceFiles.requireDamage(failed);
+    }
+  }
+
+  /** False in the packs of releases before 0.5.0, whose pieces have no checksums. */
+  private boolean matchesChecksum(PackDirectory.Piece piece) {
+    int end = piece.offset() + piece.bytes();
+    if (end + PackWriter.CHECKSUM_BYTES > content.position()) {
+      return false;
+    }
+    var checksum = new CRC32C();
+    checksum.update(content.slice(piece.offset(), piece.bytes()));
+    return (int) checksum.getValue() == content.getInt(end);
+  }
+
+  /** Whether a piece can be read, even if its pack is damaged elsewhere. */
+  public boolean isIntact(PackedBlob.Part part) throws IOException {
+    return isWhole(part.pack()) || load(part);
   }
 
   /** Whether a pack matches its digest; reads it once. */

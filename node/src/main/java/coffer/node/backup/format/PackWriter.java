@@ -19,6 +19,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.zip.CRC32C;
 
 /**
  * The writer of packs. Chunks are collected outside the heap; full packs are written on threads of
@@ -26,7 +27,13 @@ import java.util.concurrent.TimeUnit;
  * that a backup that was killed is continued from there. Used by one thread.
  */
 public final class PackWriter implements AutoCloseable {
-  static final int PACK_BYTES = 32 * ChunkLayout.CHUNK_BYTES;
+  /**
+   * Each piece is followed by its CRC-32C, so that damage to a pack costs only the pieces that it
+   * covers.
+   */
+  static final int CHECKSUM_BYTES = Integer.BYTES;
+
+  static final int PACK_BYTES = 32 * (ChunkLayout.CHUNK_BYTES + CHECKSUM_BYTES);
 
   /** Tiny blobs would fill the heap with their pieces before they fill a pack. */
   private static final int PACK_PIECES = 1 << 14;
@@ -49,6 +56,7 @@ public final class PackWriter implements AutoCloseable {
   /** Buffers of packs that are written. */
   private final Queue<ByteBuffer> free = new ConcurrentLinkedQueue<>();
 
+  private final CRC32C pieceChecksum = new CRC32C();
   private ByteBuffer buffer = NO_BUFFER;
   private int length;
   private List<Piece> pieces = new ArrayList<>();
@@ -72,7 +80,7 @@ public final class PackWriter implements AutoCloseable {
    */
   public void add(String blob, long storedBytes, int chunk, byte[] bytes, int offset, int count)
       throws IOException {
-    if (length + count > PACK_BYTES || pieces.size() >= PACK_PIECES) {
+    if (length + count + CHECKSUM_BYTES > PACK_BYTES || pieces.size() >= PACK_PIECES) {
       writePack();
     }
     if (chunk == 0
@@ -83,8 +91,6 @@ public final class PackWriter implements AutoCloseable {
       var reused = free.poll();
       buffer = reused == null ? ByteBuffer.allocateDirect(PACK_BYTES) : reused;
     }
-    buffer.put(length, bytes, offset, count);
-
     var last = pieces.isEmpty() ? null : pieces.getLast();
     long high = HexFormat.fromHexDigitsToLong(blob, 0, 16);
     long low = HexFormat.fromHexDigitsToLong(blob, 16, 32);
@@ -93,10 +99,14 @@ public final class PackWriter implements AutoCloseable {
           pieces.size() - 1,
           new Piece(
               high, low, storedBytes, last.firstChunk(), last.offset(), last.bytes() + count));
+      length -= CHECKSUM_BYTES;
     } else {
       pieces.add(new Piece(high, low, storedBytes, chunk, length, count));
+      pieceChecksum.reset();
     }
-    length += count;
+    pieceChecksum.update(bytes, offset, count);
+    buffer.put(length, bytes, offset, count).putInt(length + count, (int) pieceChecksum.getValue());
+    length += count + CHECKSUM_BYTES;
     packBytes += count;
   }
 

@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
  * which cluster: three lines.
  */
 public final class PlaceOwner {
-  private static final String FILE = "coffer-backups";
+  static final String FILE = "coffer-backups";
   private static final String VERSION = "version=1";
 
   private PlaceOwner() {}

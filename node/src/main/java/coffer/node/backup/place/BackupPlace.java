@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 
 /**
  * A place for the files of backups. Names are relative paths with {@code /}; a file appears whole
@@ -55,6 +56,17 @@ public interface BackupPlace extends AutoCloseable {
    * @throws java.io.FileNotFoundException when there is none
    */
   InputStream read(String name) throws IOException;
+
+  /** As {@link #read}, with zeros for unreadable sectors if the place can read past them. */
+  default InputStream readDamaged(String name) throws IOException {
+    return read(name);
+  }
+
+  /**
+   * Rewrites damaged files that have a second copy, and reports each. Call it under a lock of the
+   * place.
+   */
+  default void repair(Consumer<String> report) throws IOException {}
 
   /**
    * The files in a folder with their lengths; empty when there is no such folder. For folders that

@@ -2,6 +2,7 @@ package coffer.node.backup.place;
 
 import coffer.kms.durable.DurableFile;
 import coffer.kms.stage.Reason;
+import coffer.node.runtime.DamagedFile;
 import java.io.BufferedInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -72,6 +73,12 @@ public record FolderPlace(Path root) implements BackupPlace {
     } catch (NoSuchFileException missing) {
       throw new FileNotFoundException(root.resolve(name) + " is missing");
     }
+  }
+
+  @Override
+  public InputStream readDamaged(String name) throws IOException {
+    var file = root.resolve(name);
+    return Files.exists(file) ? new DamagedFile(file).stream() : read(name);
   }
 
   @Override

@@ -75,7 +75,14 @@ final class BlobRestore {
   }
 
   private boolean isUsable(PackedBlob blob) throws IOException {
-    return blob.isSound(files) || reader.isWhole(blob);
+    if (blob.isSound(files)) {
+      return true;
+    }
+    boolean all = true;
+    for (var part : blob.parts()) {
+      all &= reader.isIntact(part);
+    }
+    return all;
   }
 
   /**
@@ -126,7 +133,7 @@ final class BlobRestore {
         : 0;
   }
 
-  /** Returns false at a damaged pack; the node gives up a blob whose end does not come. */
+  /** Returns false at a damaged piece; the node gives up a blob whose end does not come. */
   private boolean restore(String group, PackedBlob blob, String id) throws IOException {
     for (var part : blob.parts()) {
       PackReader.Chunks sending =
