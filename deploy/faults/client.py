@@ -47,12 +47,13 @@ def xml_text(document: bytes, element: str) -> str:
 
 
 def signed(method: str, path: str, body: bytes, headers: dict[str, str], service: str, key: AccessKey) -> dict[str, str]:
-    """Adds Signature Version 4 to headers with lower-case names. The path must need no escaping, and have no query."""
+    """Adds Signature Version 4 to headers with lower-case names. The path and its query must be in canonical form."""
+    path, _, query = path.partition("?")
     now = time.strftime("%Y%m%dT%H%M%SZ", time.gmtime())
     body_hash = hashlib.sha256(body).hexdigest()
     headers = dict(sorted((headers | {"x-amz-date": now, "x-amz-content-sha256": body_hash}).items()))
     names = ";".join(headers)
-    request = "\n".join([method, path, "", *(f"{name}:{value}" for name, value in headers.items()), "", names, body_hash])
+    request = "\n".join([method, path, query, *(f"{name}:{value}" for name, value in headers.items()), "", names, body_hash])
     scope = f"{now[:8]}/{REGION}/{service}/aws4_request"
     digest = f"AWS4{key.secret}".encode()
     for text in [*scope.split("/"), f"AWS4-HMAC-SHA256\n{now}\n{scope}\n{hashlib.sha256(request.encode()).hexdigest()}"]:

@@ -44,12 +44,17 @@ def run(*words: str | Path, stdin: str = "") -> str:
     return result.stdout
 
 
-def isolate(groups: range) -> None:
+def enter_namespaces() -> None:
     """Gives this process its own network and mounts, which the kernel removes when it ends. Call it before any thread starts."""
     if LIBC.unshare(CLONE_NEWNS | CLONE_NEWNET) != 0:
         raise Failure(f"cannot create namespaces: {os.strerror(ctypes.get_errno())}")
     run("mount", "--make-rprivate", "/")
     run("ip", "link", "set", "lo", "up")
+
+
+def isolate(groups: range) -> None:
+    """Enters new namespaces, with a firewall that can tell the Unix groups apart."""
+    enter_namespaces()
     # The manual asks for this setting on every node.
     Path("/proc/sys/net/ipv4/tcp_retries2").write_text("6")
     # Packets are dropped on arrival, because the sender would be told of a drop on departure. So the connection carries the group.

@@ -17,8 +17,8 @@ class Violation(Exception):
     """The cluster gave an answer that is wrong at any time, so it is never retried."""
 
 
-def within(seconds: float, attempt: Callable[[], R]) -> R:
-    """Repeats an attempt until it succeeds. When the time is over, it raises the last failure."""
+def within(seconds: float, attempt: Callable[[], R], pause: float = 1) -> R:
+    """Repeats an attempt until it succeeds. When the time is over, it raises the last failure. The pause doubles, up to a second."""
     deadline = time.monotonic() + seconds
     while True:
         try:
@@ -26,7 +26,8 @@ def within(seconds: float, attempt: Callable[[], R]) -> R:
         except Failure as failure:
             if time.monotonic() > deadline:
                 raise Failure(f"after {seconds:g} s, {failure}") from failure
-        time.sleep(min(1, seconds / 2))
+        time.sleep(min(pause, seconds / 2))
+        pause = min(1, 2 * pause)
 
 
 def succeeds(attempt: Callable[[], object]) -> bool:
