@@ -47,6 +47,11 @@ public final class ChunkStoreException extends RuntimeException {
     return new ChunkStoreException(full ? Kind.FULL : Kind.FAILED, cause);
   }
 
+  /** As {@link #of(IOException)} for a read, where an unreadable sector is damage. */
+  public static ChunkStoreException ofRead(IOException cause) {
+    return DiskErrors.isIoError(cause) ? new ChunkStoreException(Kind.DAMAGED, cause) : of(cause);
+  }
+
   public static ChunkStoreException of(RocksDBException cause) {
     var status = cause.getStatus();
     if (status == null) {
@@ -58,10 +63,11 @@ public final class ChunkStoreException extends RuntimeException {
     return new ChunkStoreException(isDamage(cause) ? Kind.DAMAGED : Kind.FAILED, cause);
   }
 
-  /** Whether RocksDB has met bytes that the disk has changed. */
+  /** Whether RocksDB has met bytes that the disk has changed, lost or cannot read. */
   public static boolean isDamage(RocksDBException failed) {
     var status = failed.getStatus();
-    return status != null && status.getCode() == Status.Code.Corruption;
+    return (status != null && status.getCode() == Status.Code.Corruption)
+        || DiskErrors.isFailedRead(failed);
   }
 
   public Kind kind() {

@@ -23,7 +23,7 @@ public record OwnCopies(LocalBlobs local, LocalCopies known, OwnShare share) imp
   public CompletionStage<Held> pieces(Member node, List<String> blobIds) {
     boolean absentBefore = local.drivesAbsent() > 0;
     return local
-        .pieces(blobIds)
+        .piecesInService(blobIds)
         .thenApply(
             held -> {
               var pieces = held.stream().map(HeldBlob::blobId).toList();

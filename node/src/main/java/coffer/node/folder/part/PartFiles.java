@@ -5,6 +5,7 @@ import coffer.kms.rootkey.RootKeys;
 import coffer.node.config.DataFolder;
 import coffer.node.config.MirrorPaths;
 import coffer.node.peer.SuccessorIds;
+import coffer.node.storage.disk.Disk;
 import coffer.node.storage.drive.KnownDrives;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,7 +49,7 @@ final class PartFiles {
             case KEYS -> lackingKeys(folder, keyElsewhere);
             case LOG -> firstAbsent(in, "peer").or(() -> lackingLog(in));
             case INDEX -> firstAbsent(in, "region/CURRENT", "zone/CURRENT");
-            case CHUNKS -> firstAbsent(in, "db/CURRENT", "watermark", "journal/watermark");
+            case CHUNKS -> Disk.missingFolder(in).map(name -> "folder " + name);
           };
       boolean damaged = record.isEmpty() && Files.exists(in.resolve(PartRecord.FILE));
       found.add(new Survey.Found(part, lacks, record, damaged));

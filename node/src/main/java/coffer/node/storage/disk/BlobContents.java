@@ -28,6 +28,7 @@ public record BlobContents(int chunks, String digest, String fold) {
    */
   public static void visit(Path folder, BiConsumer<String, BlobContents> visitor) {
     try (var store = ChunkStore.openToRead(folder, Clock.systemUTC())) {
+      store.recovery().recover();
       store
           .catalogue()
           .visit(

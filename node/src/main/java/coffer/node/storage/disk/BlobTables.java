@@ -26,8 +26,13 @@ final class BlobTables {
 
   /** Number of the blob's chunks if it is complete here, else 0. */
   static int held(ChunkDatabase db, BlobId blob) throws RocksDBException {
-    var mark = db.rocks.get(db.tables, ChunkLayout.markKey(blob));
-    return mark == null ? 0 : ChunkLayout.wholeChunksOf(mark);
+    try {
+      var mark = db.rocks.get(db.tables, ChunkLayout.markKey(blob));
+      return mark == null ? 0 : ChunkLayout.wholeChunksOf(mark);
+    } catch (RocksDBException failed) {
+      ChunkTable.requireDamage(failed);
+      return 0;
+    }
   }
 
   /**

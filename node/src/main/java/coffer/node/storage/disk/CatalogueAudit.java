@@ -197,6 +197,9 @@ final class CatalogueAudit {
   private <T extends @Nullable Object> T use(ChunkStore.Use<T> use) {
     return store.use(
         db -> {
+          if (!store.isWritable()) {
+            throw new ChunkStoreException(Kind.CLOSED, "the chunk store takes no writes");
+          }
           if (!rows.equals(db.catalogue())) {
             throw new ChunkStoreException(Kind.BUSY, "the catalogue was reopened during its audit");
           }

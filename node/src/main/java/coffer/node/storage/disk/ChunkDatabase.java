@@ -1,8 +1,10 @@
 package coffer.node.storage.disk;
 
 import coffer.kms.durable.DurableFile;
+import coffer.kms.stage.Reason;
 import coffer.node.runtime.machine.Machine;
-import coffer.node.storage.ChunkStoreException;
+import coffer.node.runtime.rocksdb.RowFiles;
+import coffer.node.storage.OpenMode;
 import coffer.node.storage.catalogue.CatalogueRows;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -11,9 +13,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.ColumnFamilyDescriptor;
@@ -34,6 +37,7 @@ import org.rocksdb.Priority;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksMemEnv;
 import org.rocksdb.SstFileMetaData;
 import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteBatch;
@@ -64,11 +68,18 @@ final class ChunkDatabase implements AutoCloseable {
 
   private static final String CATALOGUE = "blobs";
 
+  /** The name of its folder in that of the store. */
+  static final String FOLDER = "db";
+
   /** What the database is opened for. */
   private enum Purpose {
     USE,
-    /** Overlooks damage, and compacts nothing of the catalogue. */
-    DISCARD_CATALOGUE
+    /** As {@link OpenMode#RECOVER}. */
+    RECOVER,
+    /** Writes nothing, and opens in spite of damaged tables. */
+    READ,
+    /** An empty database in memory, in place of one that cannot be read. */
+    STAND_IN
   }
 
   final RocksDB rocks;
@@ -83,7 +94,7 @@ final class ChunkDatabase implements AutoCloseable {
   final ReadOptions verified = new ReadOptions().setVerifyChecksums(true);
 
   final WriteOptions unsynced = new WriteOptions();
-  final WriteOptions synced = new WriteOptions().setSync(true);
+  final WriteOptions unlogged = new WriteOptions().setDisableWAL(true);
   final EnvOptions largeTables;
   final EnvOptions sharedTables = TableFiles.cached();
   final Options tableOptions;
@@ -106,20 +117,29 @@ final class ChunkDatabase implements AutoCloseable {
   private final DBOptions options;
   private final List<ColumnFamilyOptions> familyOptions = new ArrayList<>();
 
-  private ChunkDatabase(Path store, int drives, Purpose purpose) throws RocksDBException {
+  private final @Nullable Env memory;
+
+  /** Null unless it is the store's database, and open for writing. */
+  private @Nullable LogSync log;
+
+  private boolean hasAllWrites;
+
+  private ChunkDatabase(Path folder, int drives, Purpose purpose) throws RocksDBException {
+    boolean writes = purpose == Purpose.USE || purpose == Purpose.RECOVER;
+    hasAllWrites = writes;
     this.drives = drives;
     var machine = Machine.here();
     long cacheBytes = Math.clamp(machine.memoryBytes() / 128, 16 * MIB, 1024 * MIB);
     cache = new LRUCache(Math.max(SHARED_CACHE_BYTES_MIN, cacheBytes / drives));
-    largeTables = TableFiles.large(store.resolve("pending"));
+    largeTables = writes ? TableFiles.large(folder.resolveSibling("pending")) : TableFiles.cached();
     options =
         new DBOptions()
-            .setCreateIfMissing(true)
+            .setCreateIfMissing(purpose != Purpose.READ)
             .setCreateMissingColumnFamilies(true)
-            .setParanoidChecks(purpose == Purpose.USE)
+            .setParanoidChecks(writes)
             .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
-            .setAvoidFlushDuringRecovery(true)
-            .setRecycleLogFileNum(4)
+            .setAvoidFlushDuringRecovery(purpose != Purpose.RECOVER)
+            .setAvoidFlushDuringShutdown(true)
             .setBytesPerSync(MIB)
             .setWalBytesPerSync(MIB)
             .setMaxTotalWalSize(Math.max(MIB, LOG_BYTES_MAX / drives))
@@ -129,17 +149,24 @@ final class ChunkDatabase implements AutoCloseable {
             .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
             .setKeepLogFileNum(4)
             .setMaxLogFileSize(4 * MIB);
+    memory = purpose == Purpose.STAND_IN ? new RocksMemEnv(Env.getDefault()) : null;
+    if (memory != null) {
+      options.setEnv(memory);
+    }
     var families =
         List.of(
             family("default", options(cachedInParts())),
-            family(CATALOGUE, catalogueOptions().setDisableAutoCompactions(purpose != Purpose.USE)),
+            family(CATALOGUE, catalogueOptions()),
             family("tables", ingestedOptions()),
             family("gathered", ingestedOptions()));
     catalogueSettings = family(CATALOGUE, catalogueOptions());
     tableOptions = new Options(options, familyOptions.get(2));
     var handles = new ArrayList<ColumnFamilyHandle>();
     try {
-      rocks = RocksDB.open(options, store.resolve("db").toString(), families, handles);
+      rocks =
+          purpose == Purpose.READ
+              ? RocksDB.openReadOnly(options, folder.toString(), families, handles)
+              : RocksDB.open(options, folder.toString(), families, handles);
     } catch (RocksDBException failed) {
       closeSettings();
       throw failed;
@@ -153,7 +180,7 @@ final class ChunkDatabase implements AutoCloseable {
     gathered = handles.get(3);
     try {
       catalogue = new CatalogueRows(rocks, catalogueFamily, unsynced);
-      if (catalogue.isDamaged()) {
+      if (writes && catalogue.isDamaged()) {
         discardCatalogue();
       }
     } catch (RocksDBException | RuntimeException failed) {
@@ -173,50 +200,91 @@ final class ChunkDatabase implements AutoCloseable {
   }
 
   /**
+   * Opens the database of a store, and creates it if there is none. Damage fails an opening for
+   * writes, before RocksDB can make it worse. An opening for reads succeeds with whatever is
+   * readable.
+   *
    * @param store the folder that contains {@code db} and {@code pending}
    */
-  static ChunkDatabase open(Path store, int drives) throws IOException, RocksDBException {
-    RocksDB.loadLibrary();
-    syncLogs(store.resolve("db"));
-    try {
-      return new ChunkDatabase(store, drives, Purpose.USE);
-    } catch (RocksDBException failed) {
-      if (!ChunkStoreException.isDamage(failed) || !opensWithoutCatalogue(store)) {
-        throw failed;
-      }
-      return openWithNewCatalogue(store, drives);
-    }
-  }
-
-  /** As {@link #open}, for a store whose catalogue is known to be damaged. */
-  static ChunkDatabase openWithNewCatalogue(Path store, int drives)
+  static ChunkDatabase open(Path store, int drives, OpenMode mode)
       throws IOException, RocksDBException {
-    LOG.error("the catalogue in {} is damaged; building it again", store);
-    syncLogs(store.resolve("db"));
-    try (var damaged = new ChunkDatabase(store, drives, Purpose.DISCARD_CATALOGUE)) {
-      damaged.discardCatalogue();
+    RocksDB.loadLibrary();
+    var folder = store.resolve(FOLDER);
+    var check = LogLengths.check(folder);
+    if (mode == OpenMode.READ) {
+      return openToRead(folder, drives, check);
     }
-    syncLogs(store.resolve("db"));
-    return new ChunkDatabase(store, drives, Purpose.USE);
+    requireWholeLogs(folder, drives, check);
+    if (mode == OpenMode.WRITE) {
+      syncLogs(folder);
+    }
+    var db =
+        new ChunkDatabase(folder, drives, mode == OpenMode.WRITE ? Purpose.USE : Purpose.RECOVER);
+    try {
+      db.log = new LogSync(store, db, check);
+      db.log.opened();
+      return db;
+    } catch (IOException | RocksDBException | RuntimeException failed) {
+      db.close();
+      throw failed;
+    }
   }
 
-  /** Writes nothing. */
-  private static boolean opensWithoutCatalogue(Path store) {
-    var handles = new ArrayList<ColumnFamilyHandle>();
-    try (var settings = new ColumnFamilyOptions();
-        var options = new DBOptions().setMaxOpenFiles(Machine.here().openChunkTables())) {
-      var families =
-          Stream.of("default", "tables", "gathered")
-              .map(
-                  name ->
-                      new ColumnFamilyDescriptor(name.getBytes(StandardCharsets.UTF_8), settings))
-              .toList();
-      var rocks = RocksDB.openReadOnly(options, store.resolve("db").toString(), families, handles);
-      handles.forEach(ColumnFamilyHandle::close);
-      rocks.close();
-      return true;
-    } catch (RocksDBException damagedElsewhere) {
-      return false;
+  /**
+   * Creates a database beside that of a store. Its writes are durable only once they are flushed.
+   */
+  static ChunkDatabase create(Path folder, int drives) throws IOException, RocksDBException {
+    DurableFile.createFolders(folder);
+    return new ChunkDatabase(folder, drives, Purpose.USE);
+  }
+
+  private static void requireWholeLogs(Path folder, int drives, LogLengths.Check check)
+      throws RocksDBException {
+    if (!check.manifestIsWhole()) {
+      throw RowFiles.damage("the manifest of the database is missing or damaged");
+    }
+    if (check.lastDamagedLog() >= 0) {
+      try (var db = new ChunkDatabase(folder, drives, Purpose.READ)) {
+        if (check.lastDamagedLog() >= db.firstNeededLog()) {
+          throw RowFiles.damage("a write-ahead log of the database is missing or damaged");
+        }
+      }
+    }
+  }
+
+  private static ChunkDatabase openToRead(Path folder, int drives, LogLengths.Check check)
+      throws RocksDBException {
+    if (check.manifestIsWhole()) {
+      try {
+        var db = new ChunkDatabase(folder, drives, Purpose.READ);
+        db.hasAllWrites = check.lastDamagedLog() < db.firstNeededLog();
+        return db;
+      } catch (RocksDBException failed) {
+        LOG.warn("cannot read the database in {}: {}", folder, Reason.of(failed));
+      }
+    }
+    return new ChunkDatabase(folder, drives, Purpose.STAND_IN);
+  }
+
+  /** If false, the lack of a row or table proves nothing, and a row may be out of date. */
+  boolean hasAllWrites() {
+    return hasAllWrites;
+  }
+
+  /** The number of the oldest write-ahead log whose content is not yet in tables. */
+  long firstNeededLog() throws RocksDBException {
+    return rocks.getLongProperty("rocksdb.min-log-number-to-keep");
+  }
+
+  /** Makes the rows durable; call before the data that they replace is deleted. */
+  void sync() throws IOException, RocksDBException {
+    Objects.requireNonNull(log, "the database is not open for writing").sync();
+  }
+
+  /** As {@link #sync}, but costs nothing if nothing was written. */
+  void syncIfWritten() throws IOException, RocksDBException {
+    if (log != null && log.hasUnsyncedWrites()) {
+      log.sync();
     }
   }
 
@@ -237,9 +305,9 @@ final class ChunkDatabase implements AutoCloseable {
     catalogue = new CatalogueRows(rocks, catalogueFamily, unsynced);
   }
 
-  /** Whether a message of RocksDB names a file of the catalogue. */
-  boolean isAboutCatalogue(String message) {
-    return filesOf(catalogueFamily).anyMatch(file -> message.contains(file.fileName()));
+  /** Whether a file in the database's folder is a table of this column family. */
+  boolean hasTable(ColumnFamilyHandle family, Path table) {
+    return filesOf(family).anyMatch(file -> file.fileName().equals("/" + table.getFileName()));
   }
 
   /** The table files of a column family. Needs memory for each. */
@@ -248,18 +316,13 @@ final class ChunkDatabase implements AutoCloseable {
         .flatMap(level -> level.files().stream());
   }
 
-  /** RocksDB's message, if writes are refused because a compaction found damage. */
-  Optional<String> stoppingDamage() throws RocksDBException {
-    if (rocks.getLongProperty("rocksdb.background-errors") == 0
-        && rocks.getLongProperty(catalogueFamily, "rocksdb.background-errors") == 0) {
-      return Optional.empty();
-    }
+  /**
+   * Throws the error after which RocksDB refuses all writes, if there is one: a failed write, or
+   * damage that a compaction has met. Does not touch the disk.
+   */
+  void requireRunning() throws RocksDBException {
     try (var nothing = new WriteBatch()) {
-      nothing.putLogData(new byte[1]);
-      rocks.write(unsynced, nothing);
-      return Optional.empty();
-    } catch (RocksDBException refused) {
-      return Optional.of(refused).filter(ChunkStoreException::isDamage).map(String::valueOf);
+      rocks.write(unlogged, nothing);
     }
   }
 
@@ -345,7 +408,7 @@ final class ChunkDatabase implements AutoCloseable {
   private void closeSettings() {
     verified.close();
     unsynced.close();
-    synced.close();
+    unlogged.close();
     tableOptions.close();
     largeTables.close();
     sharedTables.close();
@@ -354,6 +417,9 @@ final class ChunkDatabase implements AutoCloseable {
     filter.close();
     cache.close();
     passing.close();
+    if (memory != null) {
+      memory.close();
+    }
   }
 
   @Override
@@ -366,6 +432,13 @@ final class ChunkDatabase implements AutoCloseable {
     closeSettings();
     if (drives > 1) {
       SHARING.decrementAndGet();
+    }
+    try {
+      if (log != null) {
+        log.close();
+      }
+    } catch (IOException failed) {
+      LOG.warn("cannot save the watermark of a chunk store: {}", Reason.of(failed));
     }
   }
 }

@@ -2,20 +2,18 @@ package coffer.node.storage.disk;
 
 import coffer.kms.durable.DurableFile;
 import coffer.kms.stage.Reason;
-import coffer.node.runtime.Folders;
-import coffer.node.runtime.mark.Watermark;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
+import coffer.node.storage.DiskErrors;
+import coffer.node.storage.OpenMode;
 import coffer.node.storage.ShardSums;
 import coffer.node.storage.StoredRange;
 import coffer.node.storage.file.BlobFiles;
 import coffer.node.storage.file.NewBlobFile;
 import coffer.node.storage.file.WriteMode;
 import coffer.node.storage.file.WriteTrial;
-import coffer.node.storage.journal.DamagedJournalException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -37,7 +35,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The folder: {@code blobs/} holds {@link BlobFiles}, {@code db/} is RocksDB, {@code pending/}
  * holds files that are being written and is emptied at start, {@code journal/} is the journal of
- * {@link PackedBlobs}, {@code watermark} is RocksDB's {@link Watermark}.
+ * {@link PackedBlobs}, {@code watermark} is that of {@link LogSync}. {@link StoreRecovery} says
+ * what happens after a fault.
  */
 final class ChunkStore implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ChunkStore.class);
@@ -45,50 +44,72 @@ final class ChunkStore implements AutoCloseable {
   /** The folder of {@link BlobFiles}. */
   static final String BLOBS = "blobs";
 
-  private static final long REOPENED_EVERY_MS = 60_000;
-
   private final Path folder;
   private final Path pending;
   private final Clock clock;
   private final SecureRandom random = new SecureRandom();
   private final AtomicLong fileNumber = new AtomicLong();
   private final FreeSpace freeSpace;
-  private final Watermark watermark;
+  private final StoreContents.Setup setup;
   private final ReentrantReadWriteLock lease = new ReentrantReadWriteLock();
   private final BlobFiles files;
-  private final PackedBlobs packed;
+  private final SetAsideFiles setAside;
+  private final StoreRecovery recovery;
   private final ShelvedBlobs shelved;
   private final StoredCatalogue catalogue;
   private final JournalMover mover;
-  private ChunkDatabase database;
-  private long reopenedAtMillis;
+  private volatile StoreContents contents;
+
+  /** Whether the contents are closed, also after a failed recovery. Guarded by the lease. */
   private boolean closed;
+
+  private volatile boolean closing;
 
   /** Through the page cache until the disk is known. */
   private volatile WriteMode writeMode = WriteMode.CACHED;
 
-  private ChunkStore(Path folder, Clock clock, Watermark watermark, ChunkDatabase database)
+  private ChunkStore(Path folder, int drives, Clock clock, boolean raisesFormat)
       throws IOException, RocksDBException {
     this.folder = folder;
     this.pending = folder.resolve("pending");
     this.clock = clock;
     this.freeSpace = FreeSpace.of(folder);
-    this.watermark = watermark;
-    this.database = database;
-    this.files = BlobFiles.open(folder.resolve(BLOBS));
-    this.packed = PackedBlobs.open(folder.resolve("journal"), database, this::moveSoon, watermark);
+    this.setup = new StoreContents.Setup(folder, drives, raisesFormat, this::moveSoon);
+    this.setAside = new SetAsideFiles(folder, clock);
+    this.recovery = new StoreRecovery(this, folder);
+    this.contents = openContents(setup, recovery);
+    try {
+      this.files = BlobFiles.open(folder.resolve(BLOBS));
+    } catch (IOException | RuntimeException failed) {
+      contents.close();
+      throw failed;
+    }
     this.shelved = new ShelvedBlobs(files);
-    this.catalogue = new StoredCatalogue(this, database.catalogue(), clock);
-    this.mover = new JournalMover(this, pending);
+    this.catalogue = new StoredCatalogue(this, contents.database().catalogue(), clock);
+    this.mover = new JournalMover(this, pending, setAside);
     Thread.ofPlatform().name("coffer-write-trial").daemon().start(this::learnWriteMode);
-    moveSoon();
-    catalogue.maintain();
+    if (isWritable()) {
+      moveSoon();
+      catalogue.maintain();
+    }
+  }
+
+  private static StoreContents openContents(StoreContents.Setup setup, StoreRecovery recovery)
+      throws IOException, RocksDBException {
+    try {
+      return StoreContents.open(setup, OpenMode.WRITE);
+    } catch (IOException | RocksDBException failed) {
+      if (!StoreRecovery.isFault(failed)) {
+        throw failed;
+      }
+      recovery.stopWrites(Reason.of(failed));
+      return StoreContents.open(setup, OpenMode.READ);
+    }
   }
 
   /**
-   * Opens the store in {@code folder}, and creates it if there is none.
-   *
-   * @throws ChunkStoreException with {@link Kind#DAMAGED} when acknowledged writes are missing
+   * Opens the store in {@code folder}, and creates it if there is none. A store that is damaged or
+   * cannot be written opens for reading, until {@link #maintain} has recovered it.
    */
   static ChunkStore open(Path folder, Clock clock) {
     return openAmong(1, folder, clock);
@@ -107,43 +128,8 @@ final class ChunkStore implements AutoCloseable {
   private static ChunkStore open(int drives, Path folder, Clock clock, boolean raisesFormat) {
     try {
       StoreFormat.requireKnown(folder);
-      DurableFile.createFolders(folder.resolve("db"));
-      DurableFile.createFolders(folder.resolve("pending"));
-      for (var left : Folders.list(folder.resolve("pending"))) {
-        Files.delete(left);
-      }
-      var watermark = Watermark.open(folder.resolve("watermark"));
-      var database = ChunkDatabase.open(folder, drives);
-      var recovered = database.rocks.getLatestSequenceNumber();
-      if (recovered < watermark.sequence()) {
-        var lost = watermark.sequence() - recovered;
-        database.close();
-        watermark.close();
-        throw new ChunkStoreException(
-            Kind.DAMAGED,
-            "the chunk store in "
-                + folder
-                + " has lost acknowledged writes ("
-                + lost
-                + " records behind its watermark): its write-ahead log is damaged. Restore the"
-                + " folder from a copy");
-      }
-      try {
-        StoreFormat.open(folder, database, raisesFormat);
-        return new ChunkStore(folder, clock, watermark, database);
-      } catch (IOException | RocksDBException | RuntimeException failed) {
-        database.close();
-        watermark.close();
-        throw failed;
-      }
-    } catch (DamagedJournalException damaged) {
-      throw new ChunkStoreException(
-          Kind.DAMAGED,
-          "the chunk store in "
-              + folder
-              + " has lost acknowledged writes: its journal is damaged, "
-              + damaged.getMessage()
-              + ". Restore the folder from a copy");
+      DurableFile.createFolders(folder);
+      return new ChunkStore(folder, drives, clock, raisesFormat);
     } catch (RocksDBException failed) {
       throw new ChunkStoreException(
           ChunkStoreException.of(failed).kind(),
@@ -171,8 +157,8 @@ final class ChunkStore implements AutoCloseable {
       case FILE -> new FileBlob(this, id, storedBytes, replaces);
       case PACKED ->
           id.isShard()
-              ? new PackedShard(new PackedBlob(this, packed, id, 1))
-              : new PackedBlob(this, packed, id, ChunkLayout.chunksFor(storedBytes.orElseThrow()));
+              ? new PackedShard(new PackedBlob(this, id, 1))
+              : new PackedBlob(this, id, ChunkLayout.chunksFor(storedBytes.orElseThrow()));
     };
   }
 
@@ -195,20 +181,23 @@ final class ChunkStore implements AutoCloseable {
   /** Only a file can be read in part. RocksDB reads and verifies whole values. */
   byte[] readRange(BlobId blob, StoredRange range) {
     return blob.lane() == BlobId.Lane.FILE
-        ? use(db -> found(files.readRange(blob, range), blob, range.firstChunk()))
+        ? reading(db -> found(files.readRange(blob, range), blob, range.firstChunk()))
         : range.copyFrom(read(blob, range.firstChunk()));
   }
 
   private byte[] stored(BlobId blob, int chunk, ChunkReading how) {
-    return use(
+    return reading(
         db -> {
           try {
             var bytes =
                 switch (blob.lane()) {
-                  case PACKED -> packed.read(db, blob, chunk, how);
+                  case PACKED -> packed().read(db, blob, chunk, how);
                   case LARGE -> how.of(db, db.tables, ChunkLayout.chunkKey(blob, chunk));
                   case FILE -> how.of(files, blob, chunk, writeMode);
                 };
+            if (bytes == null && blob.lane() != BlobId.Lane.FILE && !db.hasAllWrites()) {
+              throw new ChunkStoreException(Kind.CLOSED, "the database of the drive is damaged");
+            }
             return found(bytes, blob, chunk);
           } catch (ChunkStoreException missingOrDamaged) {
             seen(db, blob, 0);
@@ -221,12 +210,12 @@ final class ChunkStore implements AutoCloseable {
   ShardSums sums(BlobId shard) {
     return shard.lane() == BlobId.Lane.PACKED
         ? PackedShard.sumsIn(shard, stored(shard, 0, ChunkReading.VERIFIED))
-        : use(db -> files.sums(shard));
+        : reading(db -> files.sums(shard));
   }
 
   /** The entries of packed blobs change with their rows, and need no correction. */
   private int seen(ChunkDatabase db, BlobId blob, int chunks) {
-    if (blob.lane() != BlobId.Lane.PACKED) {
+    if (blob.lane() != BlobId.Lane.PACKED && isWritable()) {
       shelved.seen(db, blob, chunks);
     }
     return chunks;
@@ -239,10 +228,16 @@ final class ChunkStore implements AutoCloseable {
     return bytes;
   }
 
-  /** Deletes blobs, finished or not; ignores unknown ones. */
+  /**
+   * Deletes blobs, finished or not; ignores unknown ones. A fault does not prevent the attempt,
+   * since a full disk can be its cause.
+   */
   void delete(List<BlobId> blobs) {
     use(
         db -> {
+          if (contents.mode() == OpenMode.READ) {
+            requireWritable();
+          }
           var small = new ArrayList<BlobId>();
           for (var blob : blobs) {
             switch (blob.lane()) {
@@ -251,7 +246,7 @@ final class ChunkStore implements AutoCloseable {
               case FILE -> shelved.change(db, blob, () -> files.delete(blob));
             }
           }
-          packed.delete(db, small);
+          packed().delete(db, small);
           return blobs;
         });
   }
@@ -261,7 +256,7 @@ final class ChunkStore implements AutoCloseable {
     return use(
         db ->
             switch (blob.lane()) {
-              case PACKED -> packed.held(db, blob);
+              case PACKED -> packed().held(db, blob);
               case LARGE -> seen(db, blob, BlobTables.held(db, blob));
               case FILE -> seen(db, blob, files.held(blob));
             });
@@ -277,7 +272,20 @@ final class ChunkStore implements AutoCloseable {
   }
 
   PackedBlobs packed() {
-    return packed;
+    return contents.packed();
+  }
+
+  /** As {@link ChunkDatabase#hasAllWrites}. */
+  boolean hasAllWrites() {
+    return contents.database().hasAllWrites();
+  }
+
+  StoreRecovery recovery() {
+    return recovery;
+  }
+
+  boolean isWritable() {
+    return recovery.fault().isEmpty();
   }
 
   ShelvedBlobs shelved() {
@@ -299,14 +307,33 @@ final class ChunkStore implements AutoCloseable {
 
   /** Periodic maintenance, to be called every few seconds by one thread at a time. */
   void maintain() {
-    moveSoon();
-    var damage = use(ChunkDatabase::stoppingDamage);
-    if (damage.isPresent() && clock.millis() - reopenedAtMillis >= REOPENED_EVERY_MS) {
-      reopen(use(db -> db.catalogue().isDamaged() || db.isAboutCatalogue(damage.get())));
-    } else if (damage.isEmpty() && use(db -> db.catalogue().isDamaged())) {
-      discardCatalogue();
+    if (isWritable()) {
+      use(
+          db -> {
+            recovery.examine(db);
+            return db;
+          });
     }
-    catalogue.maintain();
+    recovery.recover();
+    if (isWritable()) {
+      if (use(db -> db.catalogue().isDamaged())) {
+        discardCatalogue();
+      }
+      moveSoon();
+      catalogue.maintain();
+      try {
+        write(
+            db -> {
+              packed().leaveDeletedFile();
+              db.syncIfWritten();
+              return db;
+            });
+        setAside.retry(this);
+      } catch (ChunkStoreException failed) {
+        // The drive's state shows a full disk and a fault.
+        LOG.debug("cannot maintain {} now: {}", folder, Reason.of(failed));
+      }
+    }
   }
 
   private void discardCatalogue() {
@@ -324,29 +351,54 @@ final class ChunkStore implements AutoCloseable {
     }
   }
 
-  /**
-   * Reopens the database, since RocksDB refuses all writes, and with them repairs, once a
-   * compaction has found damage. Reads still detect the damaged bytes.
-   */
-  private void reopen(boolean discardsCatalogue) {
+  /** Opens the database and the journal again. If that fails, they are opened for reading. */
+  void reopen(OpenMode mode) throws IOException, RocksDBException {
     lease.writeLock().lock();
     try {
-      if (!closed) {
-        LOG.error("a compaction found damage in {}; reopening the database", folder);
-        reopenedAtMillis = clock.millis();
-        database.close();
-        closed = true;
-        database =
-            discardsCatalogue
-                ? ChunkDatabase.openWithNewCatalogue(folder, database.drives)
-                : ChunkDatabase.open(folder, database.drives);
-        catalogue.reopened(database.catalogue());
-        closed = false;
+      requireNotClosing();
+      closeContents();
+      try {
+        serve(StoreContents.open(setup, mode));
+      } finally {
+        if (closed) {
+          serve(StoreContents.open(setup, OpenMode.READ));
+        }
       }
-    } catch (IOException | RocksDBException failed) {
-      LOG.error("cannot reopen {}; the store stays closed", folder, failed);
     } finally {
       lease.writeLock().unlock();
+    }
+  }
+
+  private void serve(StoreContents opened) {
+    contents = opened;
+    catalogue.reopened(opened.database().catalogue());
+    closed = false;
+  }
+
+  /** Builds the database that the next {@link #reopen} installs. Reads go on meanwhile. */
+  void salvage() {
+    use(
+        db -> {
+          DatabaseSalvage.run(folder, db, setAside, this::requireNotClosing);
+          return db;
+        });
+  }
+
+  /** Moves the whole journal to tables, which shows that both can be written and flushed. */
+  void rewriteJournal() {
+    mover.moveAll();
+  }
+
+  private void requireNotClosing() {
+    if (closing) {
+      throw new ChunkStoreException(Kind.CLOSED, "the chunk store is closed");
+    }
+  }
+
+  private void requireWritable() {
+    var fault = recovery.fault();
+    if (fault.isPresent()) {
+      throw new ChunkStoreException(Kind.CLOSED, "the drive takes no writes: " + fault.get());
     }
   }
 
@@ -391,6 +443,33 @@ final class ChunkStore implements AutoCloseable {
     T with(ChunkDatabase database) throws IOException, RocksDBException;
   }
 
+  /** As {@link #use}, for a change. It is refused during a fault, and its failure begins one. */
+  <T extends @Nullable Object> T write(Use<T> change) {
+    try {
+      return use(
+          db -> {
+            requireWritable();
+            return change.with(db);
+          });
+    } catch (ChunkStoreException failed) {
+      if (failed.kind() == Kind.FAILED && !DiskErrors.isShortage(failed)) {
+        recovery.stopWrites("a write has failed: " + Reason.of(failed));
+      }
+      throw failed;
+    }
+  }
+
+  private <T> T reading(Use<T> read) {
+    return use(
+        db -> {
+          try {
+            return read.with(db);
+          } catch (IOException failed) {
+            throw ChunkStoreException.ofRead(failed);
+          }
+        });
+  }
+
   /** Runs {@code use} while preventing the database from being closed. */
   <T extends @Nullable Object> T use(Use<T> use) {
     lease.readLock().lock();
@@ -398,8 +477,9 @@ final class ChunkStore implements AutoCloseable {
       if (closed) {
         throw new ChunkStoreException(Kind.CLOSED, "the chunk store is closed");
       }
-      return use.with(database);
+      return use.with(contents.database());
     } catch (RocksDBException failed) {
+      recovery.suspect(failed);
       throw ChunkStoreException.of(failed);
     } catch (IOException failed) {
       throw ChunkStoreException.of(failed);
@@ -411,19 +491,27 @@ final class ChunkStore implements AutoCloseable {
   /** Waits for calls in progress, then closes the store. */
   @Override
   public void close() {
+    closing = true;
     lease.writeLock().lock();
     try {
-      if (!closed) {
-        closed = true;
-        mover.close();
-        packed.close();
-        database.close();
-        watermark.close();
-      }
-    } catch (IOException failed) {
-      throw new ChunkStoreException(Kind.FAILED, folder + ": " + Reason.of(failed));
+      mover.close();
+      closeContents();
     } finally {
       lease.writeLock().unlock();
+    }
+  }
+
+  private void closeContents() {
+    if (closed) {
+      return;
+    }
+    closed = true;
+    try (var open = contents) {
+      if (isWritable()) {
+        open.database().syncIfWritten();
+      }
+    } catch (IOException | RocksDBException failed) {
+      LOG.warn("the chunk store in {} did not close cleanly: {}", folder, Reason.of(failed));
     }
   }
 }

@@ -2,6 +2,7 @@ package coffer.node.storage.disk;
 
 import coffer.kms.durable.DurableFile;
 import coffer.kms.stage.Reason;
+import coffer.node.runtime.DamagedFile;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.journal.Place;
 import java.io.IOException;
@@ -47,7 +48,10 @@ final class DeletedRecords {
       entriesOf = place.file();
       entries.clear();
       var file = file(place.file());
-      var bytes = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
+      var bytes =
+          Files.exists(file)
+              ? new DamagedFile(file).read(0, Math.toIntExact(Files.size(file)))
+              : new byte[0];
       for (int at = 0; at + ENTRY_BYTES <= bytes.length; at += ENTRY_BYTES) {
         entries.add(ByteBuffer.wrap(bytes, at, ENTRY_BYTES));
       }

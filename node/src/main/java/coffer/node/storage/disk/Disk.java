@@ -4,6 +4,7 @@ import coffer.kms.durable.DurableFile;
 import coffer.kms.stage.Reason;
 import coffer.node.peer.partition.Catalogue;
 import coffer.node.peer.partition.HeldBlob;
+import coffer.node.runtime.Folders;
 import coffer.node.runtime.rocksdb.DatabaseState;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.BlobWriter;
@@ -24,10 +25,13 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAccumulator;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.rocksdb.RocksDB;
 import org.slf4j.Logger;
@@ -45,6 +49,9 @@ public final class Disk implements LocalBlobs, AutoCloseable {
 
   private static final Duration MAINTENANCE_INTERVAL = Duration.ofSeconds(5);
 
+  /** How long an opening waits for a recovery. A longer one goes on while the node serves. */
+  private static final Duration RECOVERY_WAIT = Duration.ofSeconds(10);
+
   private final ChunkStore store;
   private final StorageClient storage;
   private final DiskTimes times = new DiskTimes();
@@ -61,6 +68,15 @@ public final class Disk implements LocalBlobs, AutoCloseable {
     this.store = store;
     this.storage = storage;
     maintenance = workers.every(MAINTENANCE_INTERVAL, "maintenance of " + folder, this::maintain);
+    store.recovery().onChange(maintenance::wake);
+    if (!store.isWritable()) {
+      storage
+          .ask(new DiskTask.Maintain())
+          .toCompletableFuture()
+          .handle((_, _) -> true)
+          .completeOnTimeout(false, RECOVERY_WAIT.toMillis(), TimeUnit.MILLISECONDS)
+          .join();
+    }
   }
 
   private void maintain() {
@@ -70,7 +86,7 @@ public final class Disk implements LocalBlobs, AutoCloseable {
   /**
    * Opens the store in a folder and starts its actor. Blocks while RocksDB recovers.
    *
-   * @throws ChunkStoreException when the store cannot be opened or has lost writes
+   * @throws ChunkStoreException when the store cannot even be opened for reading
    */
   public static Disk open(Path folder, Clock clock, ActorSystem<?> system, Workers workers) {
     return openAmong(1, folder, clock, system, workers);
@@ -88,14 +104,28 @@ public final class Disk implements LocalBlobs, AutoCloseable {
     }
   }
 
+  /**
+   * The name of a folder that a store lacks. A store recovers from the loss of single files, but a
+   * whole folder is more likely unmounted or left out of a copy, and can still be put back.
+   */
+  public static Optional<String> missingFolder(Path store) {
+    // The first is tried again because a salvage may be renaming its folder just now.
+    if (Stream.of("db/CURRENT", "db/IDENTITY", DatabaseSalvage.SALVAGED, "db/CURRENT")
+        .map(store::resolve)
+        .noneMatch(Files::exists)) {
+      return Optional.of(ChunkDatabase.FOLDER);
+    }
+    return Optional.of("journal").filter(name -> !Files.exists(store.resolve(name)));
+  }
+
   /** Unpacks and loads the native library ahead of {@link #open}. */
   public static void loadLibrary() {
     RocksDB.loadLibrary();
   }
 
   /**
-   * Renames a store that is damaged or has lost writes to {@code <name>.damaged-<ms since 1970>},
-   * for a node whose data is replicated to others.
+   * Renames a store that is too damaged to open to {@code <name>.damaged-<ms since 1970>}, for a
+   * node whose data is replicated to others.
    *
    * @param failed why it did not open; thrown if it is anything else
    */
@@ -239,6 +269,26 @@ public final class Disk implements LocalBlobs, AutoCloseable {
    */
   public boolean eraseDeleted() {
     return store.eraseDeleted();
+  }
+
+  /** The damaged files that it keeps for a while. They may hold deleted blobs. Blocks. */
+  public static List<Path> setAsideFiles(Path store) throws IOException {
+    return Folders.list(store.resolve(SetAsideFiles.FOLDER));
+  }
+
+  /** Why it serves only reads, if so. It recovers by itself. Never blocks. */
+  public Optional<String> fault() {
+    return store.recovery().fault();
+  }
+
+  /** How often damage or a recovery may have changed which pieces it holds. Never blocks. */
+  public long changes() {
+    return store.recovery().changes();
+  }
+
+  /** Adds a listener for {@link #fault} and {@link #changes}. It must not block. */
+  public void onChange(Runnable listener) {
+    store.recovery().onChange(listener);
   }
 
   public DiskTimes times() {

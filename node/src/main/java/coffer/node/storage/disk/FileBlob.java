@@ -34,7 +34,7 @@ final class FileBlob implements OpenBlob {
   @Override
   public void append(byte[] bytes, int length) {
     store.requireRoom(length);
-    store.use(
+    store.write(
         db -> {
           if (file == null) {
             file = store.createFile(id);
@@ -65,7 +65,7 @@ final class FileBlob implements OpenBlob {
 
   @Override
   public void finish() {
-    store.use(
+    store.write(
         db -> {
           if (file != null) {
             var whole = file.complete(shards);

@@ -27,7 +27,8 @@ final class IncomingBlob implements OpenBlob {
   public void append(byte[] bytes, int length) {
     if (!begun) {
       begun = true;
-      here = store.held(blob.id()) > 0;
+      // During a fault, a piece may be readable although its flush has failed.
+      here = store.isWritable() && store.held(blob.id()) > 0;
     }
     if (!here) {
       blob.append(bytes, length);

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -34,9 +35,9 @@ final class JournalMover implements AutoCloseable {
   private record Move(long number, long weight, List<BlobId> blobs, Set<Chunk> lost) {}
 
   private final ChunkStore store;
-  private final PackedBlobs packed;
+  private final SetAsideFiles setAside;
   private final Path pending;
-  private final TableCompaction compaction;
+
   private final AtomicBoolean due = new AtomicBoolean();
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(
@@ -48,10 +49,15 @@ final class JournalMover implements AutoCloseable {
    */
   private @Nullable Move unfinished;
 
+  private PackedBlobs packed;
+  private TableCompaction compaction;
+  private boolean metDamage;
+
   /**
    * @param pending the folder for table files before they are ingested
    */
-  JournalMover(ChunkStore store, Path pending) {
+  JournalMover(ChunkStore store, Path pending, SetAsideFiles setAside) {
+    this.setAside = setAside;
     this.store = store;
     this.packed = store.packed();
     this.pending = pending;
@@ -72,7 +78,7 @@ final class JournalMover implements AutoCloseable {
   private void work() {
     due.set(false);
     try {
-      while (store.use(
+      while (store.write(
           db -> moveOne(db) || compaction.compact(db, pending, store.isRoomScarce()))) {
         LOG.trace("looking for more to move or compact");
       }
@@ -80,6 +86,26 @@ final class JournalMover implements AutoCloseable {
       if (failed.kind() != Kind.CLOSED) {
         LOG.warn("cannot move chunks from the journal to tables: {}", Reason.of(failed));
       }
+    }
+  }
+
+  /** Takes up the journal that a recovery has opened, and moves all of it. Blocks. */
+  void moveAll() {
+    try {
+      CompletableFuture.runAsync(this::restart, thread).join();
+    } catch (CompletionException | RejectedExecutionException failed) {
+      throw failed.getCause() instanceof ChunkStoreException cause
+          ? cause
+          : new ChunkStoreException(Kind.FAILED, Reason.of(failed));
+    }
+  }
+
+  private void restart() {
+    packed = store.packed();
+    compaction = new TableCompaction(packed);
+    unfinished = null;
+    for (int files = store.use(_ -> packed.startEmptyFile()); files > 0; files--) {
+      store.use(this::moveOne);
     }
   }
 
@@ -92,10 +118,10 @@ final class JournalMover implements AutoCloseable {
     if (!store.use(db -> db.catalogue().isComplete())) {
       return false;
     }
-    moveFiles(store.use(_ -> packed.startEmptyFile()));
+    moveFiles(store.write(_ -> packed.startEmptyFile()));
     boolean erased = true;
     for (long table : store.use(TableCompaction::withGarbage)) {
-      erased &= store.use(db -> compaction.compactNow(db, pending, table));
+      erased &= store.write(db -> compaction.compactNow(db, pending, table));
       // Writers are refused while too many journal files wait for this thread.
       moveFiles(packed.fullFiles().size());
     }
@@ -104,7 +130,7 @@ final class JournalMover implements AutoCloseable {
 
   private void moveFiles(int count) {
     for (int moved = 0; moved < count; moved++) {
-      store.use(this::moveOne);
+      store.write(this::moveOne);
     }
   }
 
@@ -123,9 +149,17 @@ final class JournalMover implements AutoCloseable {
     long number = move.number();
     var lost = move.lost();
     packed.pace().inSteps(move.blobs(), some -> packed.settle(db, number, some, lost));
-    packed.sync(db);
+    db.sync();
+    var unreadable = packed.unreadableFile(number);
+    if (unreadable.isPresent()) {
+      setAside.add(unreadable.get());
+    }
     unfinished = null;
     packed.retire(move.number());
+    if (metDamage) {
+      metDamage = false;
+      store.recovery().piecesChanged();
+    }
     return true;
   }
 
@@ -160,6 +194,7 @@ final class JournalMover implements AutoCloseable {
         return body;
       }
     } catch (DamagedJournalException damaged) {
+      metDamage = true;
       LOG.error("lost chunk {} of blob {}: {}", chunk.number(), chunk.blob(), damaged.getMessage());
     }
     lost.add(chunk);

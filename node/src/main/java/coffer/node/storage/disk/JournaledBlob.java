@@ -47,9 +47,9 @@ final class JournaledBlob {
    * Restores a blob from its row, some of whose chunks were moved to tables before the others were
    * written.
    */
-  JournaledBlob(BlobId id, PackedRow row) {
-    this(id, row.chunks());
-    System.arraycopy(row.files(), 0, files, 0, files.length);
+  JournaledBlob(BlobId id, int chunks, PackedRow row) {
+    this(id, chunks);
+    System.arraycopy(row.files(), 0, files, 0, row.chunks());
     lastBytes = row.lastBytes();
   }
 

@@ -46,7 +46,7 @@ final class LargeBlob implements OpenBlob {
       completeFile();
     }
     var value = length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
-    store.use(
+    store.write(
         db -> {
           var open = writer == null ? openFile(db) : writer;
           open.put(ChunkLayout.chunkKey(id, appended), value);
@@ -65,7 +65,7 @@ final class LargeBlob implements OpenBlob {
   @Override
   public void finish() {
     if (inFile > 0) {
-      store.use(
+      store.write(
           db -> {
             var open = writer == null ? openFile(db) : writer;
             open.put(ChunkLayout.markKey(id), ChunkLayout.blobRow(appended, true));
@@ -100,7 +100,7 @@ final class LargeBlob implements OpenBlob {
   }
 
   private void completeFile() {
-    store.use(
+    store.write(
         db -> {
           var open = writer;
           var path = file;
@@ -123,7 +123,7 @@ final class LargeBlob implements OpenBlob {
     if (complete.isEmpty()) {
       return;
     }
-    store.use(
+    store.write(
         db -> {
           store.shelved().change(db, id, () -> db.ingest(db.tables, complete));
           return id;

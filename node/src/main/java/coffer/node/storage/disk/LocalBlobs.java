@@ -96,6 +96,16 @@ public interface LocalBlobs {
   /** The complete pieces of these blobs that are here, in any order. Fails rather than omit one. */
   CompletionStage<List<HeldBlob>> pieces(List<String> blobIds);
 
+  /** Whether {@link #pieces} can differ from {@link #piecesInService}. Never blocks. */
+  default boolean hasReadOnlyDrives() {
+    return false;
+  }
+
+  /** As {@link #pieces}, without those on read-only drives, which do not count as redundancy. */
+  default CompletionStage<List<HeldBlob>> piecesInService(List<String> blobIds) {
+    return pieces(blobIds);
+  }
+
   /** The sums in the footer of a shard. */
   CompletionStage<ShardSums> sums(String shardId);
 

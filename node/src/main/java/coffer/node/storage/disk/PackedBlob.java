@@ -1,7 +1,10 @@
 package coffer.node.storage.disk;
 
 import coffer.node.storage.BlobId;
+import coffer.node.storage.ChunkStoreException;
+import coffer.node.storage.ChunkStoreException.Kind;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A packed blob that is being written. Its chunks are durable once the journal is synced past the
@@ -9,16 +12,19 @@ import java.util.List;
  */
 final class PackedBlob implements OpenBlob {
   private final ChunkStore store;
-  private final PackedBlobs blobs;
+
   private final JournaledBlob blob;
   private int appended;
 
-  /** Until then the store has an earlier replica, if any, which is not this writer's to delete. */
-  private boolean begun;
+  /**
+   * The journal of its first chunk. Before that chunk the store has an earlier replica, if any,
+   * which is not this writer's to delete.
+   */
+  private @Nullable PackedBlobs journal;
 
-  PackedBlob(ChunkStore store, PackedBlobs blobs, BlobId id, int chunks) {
+  PackedBlob(ChunkStore store, BlobId id, int chunks) {
     this.store = store;
-    this.blobs = blobs;
+
     this.blob = new JournaledBlob(id, chunks);
   }
 
@@ -33,10 +39,10 @@ final class PackedBlob implements OpenBlob {
       throw new IllegalStateException("more chunks than announced");
     }
     store.requireRoom(length);
-    begun = true;
-    store.use(
+
+    store.write(
         db -> {
-          blobs.append(db, blob, appended, bytes, length);
+          journal().append(db, blob, appended, bytes, length);
           return blob;
         });
     appended++;
@@ -45,17 +51,27 @@ final class PackedBlob implements OpenBlob {
   @Override
   public boolean finishIfFree() {
     requireAll();
-    return store.use(db -> blobs.finishIfFree(blob));
+    return store.write(db -> journal().finishIfFree(blob));
   }
 
   @Override
   public void finish() {
     requireAll();
-    store.use(
+    store.write(
         db -> {
-          blobs.finish(blob);
+          journal().finish(blob);
           return blob;
         });
+  }
+
+  /** What was appended before a recovery may never have reached the disk. */
+  private PackedBlobs journal() {
+    if (journal == null) {
+      journal = store.packed();
+    } else if (!journal.equals(store.packed())) {
+      throw new ChunkStoreException(Kind.CLOSED, "the drive had a fault during this write");
+    }
+    return journal;
   }
 
   private void requireAll() {
@@ -67,12 +83,8 @@ final class PackedBlob implements OpenBlob {
 
   @Override
   public void abandon() {
-    store.use(
-        db -> {
-          if (begun) {
-            blobs.delete(db, List.of(blob.id()));
-          }
-          return blob;
-        });
+    if (journal != null) {
+      store.delete(List.of(blob.id()));
+    }
   }
 }

@@ -1,10 +1,10 @@
 package coffer.node.storage.disk;
 
 import coffer.node.peer.partition.Digest;
-import coffer.node.runtime.mark.Watermark;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
+import coffer.node.storage.OpenMode;
 import coffer.node.storage.journal.Journal;
 import coffer.node.storage.journal.Place;
 import java.io.IOException;
@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -39,7 +40,6 @@ final class PackedBlobs implements AutoCloseable {
 
   final JournaledBlobs journaled = new JournaledBlobs();
 
-  private final Watermark watermark;
   private final DeletedRecords deleted;
   private final Journal journal;
   private final JournalBackpressure room;
@@ -47,31 +47,27 @@ final class PackedBlobs implements AutoCloseable {
   /** Bytes deleted since the last compaction; unknown at start, so the maximum is assumed. */
   private long deletedBytes = COMPACTED_BYTES_MAX;
 
-  private PackedBlobs(Path folder, ChunkDatabase db, Runnable onFull, Watermark watermark)
+  /**
+   * @param folder of the journal
+   * @param onFull called when a journal file has become full
+   */
+  PackedBlobs(Path folder, ChunkDatabase db, Runnable onFull, OpenMode mode)
       throws IOException, RocksDBException {
-    this.watermark = watermark;
     deleted = new DeletedRecords(folder.resolveSibling("deleted"));
     journal =
         Journal.open(
             folder,
             LIMITS,
-            PackedTables.highestNumber(db),
+            mode,
+            mode == OpenMode.READ ? 0 : PackedTables.highestNumber(db),
             (place, head) -> replay(db, place, JournaledBlob.Head.of(head)),
             onFull);
     room = new JournalBackpressure(journal);
-    deleted.keepOnly(journal.full());
+    if (mode != OpenMode.READ) {
+      deleted.keepOnly(journal.full());
+    }
     // Records may not have been synced before the restart, but are now.
     journaled.all().stream().filter(JournaledBlob::allThere).forEach(this::setWhole);
-  }
-
-  /**
-   * @param folder of the journal
-   * @param onFull called when a journal file has become full
-   * @param watermark of RocksDB
-   */
-  static PackedBlobs open(Path folder, ChunkDatabase db, Runnable onFull, Watermark watermark)
-      throws IOException, RocksDBException {
-    return new PackedBlobs(folder, db, onFull, watermark);
   }
 
   private void replay(ChunkDatabase db, Place place, JournaledBlob.Head head) throws IOException {
@@ -97,9 +93,10 @@ final class PackedBlobs implements AutoCloseable {
    */
   private static JournaledBlob restore(ChunkDatabase db, JournaledBlob.Head head)
       throws RocksDBException {
-    var row = PackedRows.find(db, head.blob());
-    return row != null && row.chunks() == head.chunks()
-        ? new JournaledBlob(head.blob(), row)
+    var row = PackedRows.findUnlessDamaged(db, head.blob());
+    // A salvaged row knows only the chunks that are in tables.
+    return row != null && row.chunks() <= head.chunks()
+        ? new JournaledBlob(head.blob(), head.chunks(), row)
         : new JournaledBlob(head.blob(), head.chunks());
   }
 
@@ -351,11 +348,19 @@ final class PackedBlobs implements AutoCloseable {
         });
   }
 
-  /** Makes the rows durable; call before the data that they replace is deleted. */
-  void sync(ChunkDatabase db) throws IOException, RocksDBException {
-    long written = db.rocks.getLatestSequenceNumber();
-    db.rocks.syncWal();
-    watermark.advance(written);
+  /** As {@link Journal#hasFailed}. */
+  boolean hasFailed() {
+    return journal.hasFailed();
+  }
+
+  /** As {@link Journal#leaveDeletedFile}. */
+  void leaveDeletedFile() throws IOException {
+    journal.leaveDeletedFile();
+  }
+
+  /** As {@link Journal#unreadableFile}. */
+  Optional<Path> unreadableFile(long number) {
+    return journal.unreadableFile(number);
   }
 
   /** The tables with chunks of blobs that are still in the journal in part. */

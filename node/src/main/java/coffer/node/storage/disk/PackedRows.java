@@ -27,6 +27,16 @@ final class PackedRows {
     return row == null ? null : PackedRow.of(row);
   }
 
+  static @Nullable PackedRow findUnlessDamaged(ChunkDatabase db, BlobId blob)
+      throws RocksDBException {
+    try {
+      return find(db, blob);
+    } catch (RocksDBException failed) {
+      requireDamage(failed);
+      return null;
+    }
+  }
+
   /** The entry that the blob's row has, or gets when the catalogue is built. */
   static @Nullable Entry entry(ChunkDatabase db, BlobId blob) throws RocksDBException {
     try {

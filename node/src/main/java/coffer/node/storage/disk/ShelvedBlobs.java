@@ -111,7 +111,8 @@ final class ShelvedBlobs {
     return true;
   }
 
-  private @Nullable Entry ofFile(BlobId blob) throws IOException {
+  /** What the file of a blob says; null if there is none. */
+  @Nullable Entry ofFile(BlobId blob) throws IOException {
     var length = files.storedBytes(blob);
     return length.isEmpty()
         ? null

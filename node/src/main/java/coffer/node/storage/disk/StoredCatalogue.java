@@ -11,6 +11,7 @@ import coffer.node.storage.ChunkStoreException.Kind;
 import coffer.node.storage.catalogue.CatalogueRows;
 import coffer.node.storage.catalogue.Entry;
 import coffer.node.storage.catalogue.Shelf;
+import java.io.IOException;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -45,7 +46,7 @@ final class StoredCatalogue implements Catalogue {
   private static final int PAGE = 1024;
 
   private final ChunkStore store;
-  private final PackedBlobs packed;
+
   private final Clock clock;
   private final ReentrantLock auditing = new ReentrantLock();
   private final AtomicBoolean started = new AtomicBoolean();
@@ -55,7 +56,7 @@ final class StoredCatalogue implements Catalogue {
 
   StoredCatalogue(ChunkStore store, CatalogueRows rows, Clock clock) {
     this.store = store;
-    this.packed = store.packed();
+
     this.clock = clock;
     this.rows = rows;
     this.audit = new CatalogueAudit(store, rows, clock);
@@ -82,7 +83,9 @@ final class StoredCatalogue implements Catalogue {
         auditCounting();
       }
     } catch (ChunkStoreException failed) {
-      dueNanos = System.nanoTime() + (failed.kind() == Kind.BUSY ? 0 : RETRY_NANOS);
+      dueNanos =
+          System.nanoTime()
+              + (failed.kind() == Kind.BUSY || failed.kind() == Kind.CLOSED ? 0 : RETRY_NANOS);
       if (failed.kind() != Kind.CLOSED) {
         LOG.warn("cannot audit the catalogue of blobs: {}", Reason.of(failed));
       }
@@ -94,7 +97,9 @@ final class StoredCatalogue implements Catalogue {
 
   @Override
   public void audit() {
-    auditCounting();
+    if (store.isWritable()) {
+      auditCounting();
+    }
   }
 
   /** As {@link #audit}; returns the number of files and tables that it has listed. */
@@ -119,13 +124,13 @@ final class StoredCatalogue implements Catalogue {
 
   @Override
   public boolean complete() {
-    return rows.isComplete();
+    return rows.isComplete() && store.hasAllWrites();
   }
 
   @Override
   public Totals totals() {
     var stored = rows.totals();
-    var journaled = packed.journaled.tally.totals();
+    var journaled = store.packed().journaled.tally.totals();
     return new Totals(
         Math.max(0, stored.blobs() + journaled.blobs()),
         Math.max(0, stored.storedBytes() + journaled.storedBytes()));
@@ -133,7 +138,7 @@ final class StoredCatalogue implements Catalogue {
 
   @Override
   public List<Digest> digests() {
-    return answer(packed::digests);
+    return answer(db -> store.packed().digests(db));
   }
 
   @Override
@@ -182,7 +187,7 @@ final class StoredCatalogue implements Catalogue {
     var blob = BlobId.parse(blobId);
     return answer(
         db -> {
-          var journaled = packed.journaled.entry(blob);
+          var journaled = store.packed().journaled.entry(blob);
           return Optional.ofNullable(journaled != null ? journaled : db.catalogue().find(blob))
               .map(Entry::held);
         });
@@ -193,10 +198,22 @@ final class StoredCatalogue implements Catalogue {
    * entry, and the caller may delete another piece on the strength of this one.
    */
   List<HeldBlob> pieces(List<BlobId> blobs) {
-    return answer(db -> entries(db, blobs)).stream()
+    return answer(db -> store.isWritable() ? entries(db, blobs) : withFiles(db, blobs)).stream()
         .filter(entry -> entry.chunks() > 0 && store.held(entry.blob()) == entry.chunks())
         .map(Entry::held)
         .toList();
+  }
+
+  /** A store that cannot write has had no audit, and may lack the entries of its last files. */
+  private Collection<Entry> withFiles(ChunkDatabase db, List<BlobId> blobs)
+      throws IOException, RocksDBException {
+    var found = new LinkedHashSet<>(entries(db, blobs));
+    for (var blob : blobs) {
+      if (blob.lane() == Lane.FILE) {
+        Optional.ofNullable(store.shelved().ofFile(blob)).ifPresent(found::add);
+      }
+    }
+    return found;
   }
 
   /**
@@ -219,7 +236,7 @@ final class StoredCatalogue implements Catalogue {
   private Collection<Entry> entries(ChunkDatabase db, List<BlobId> blobs) throws RocksDBException {
     var found = new LinkedHashMap<BlobId, Entry>();
     for (var blob : blobs) {
-      packed.journaled.pieces(blob).forEach(entry -> found.put(entry.blob(), entry));
+      store.packed().journaled.pieces(blob).forEach(entry -> found.put(entry.blob(), entry));
       db.catalogue().pieces(blob).forEach(entry -> found.putIfAbsent(entry.blob(), entry));
     }
     return found.values();
@@ -237,8 +254,11 @@ final class StoredCatalogue implements Catalogue {
 
   private List<Entry> journaled(
       Optional<BlobId> after, Comparator<BlobId> order, Predicate<BlobId> wanted) {
-    return packed.journaled.entries(
-        blob -> wanted.test(blob) && (after.isEmpty() || order.compare(blob, after.get()) > 0));
+    return store
+        .packed()
+        .journaled
+        .entries(
+            blob -> wanted.test(blob) && (after.isEmpty() || order.compare(blob, after.get()) > 0));
   }
 
   private static List<HeldBlob> merge(
@@ -258,7 +278,7 @@ final class StoredCatalogue implements Catalogue {
 
   private <T> T answer(ChunkStore.Use<T> question) {
     requireComplete();
-    if (audit.isOwed()) {
+    if (audit.isOwed() && store.isWritable()) {
       auditing.lock();
       try {
         if (audit.isOwed()) {

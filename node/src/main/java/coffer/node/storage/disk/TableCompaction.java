@@ -169,7 +169,7 @@ final class TableCompaction {
       rewrite(db, pending, alive, number);
     }
     // Also for deletions: a row that a power cut brings back must find its table.
-    blobs.sync(db);
+    db.sync();
     for (long table : readable) {
       PackedTables.drop(db, table);
       db.catalogue().dropped(table);
@@ -184,7 +184,7 @@ final class TableCompaction {
       throws IOException, RocksDBException {
     // Noted first, so that a later compaction finds the table if this one does not get to its end.
     blobs.written(db, number, 0);
-    blobs.sync(db);
+    db.sync();
     long weight =
         PackedTables.write(
             db,

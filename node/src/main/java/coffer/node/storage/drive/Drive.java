@@ -54,6 +54,7 @@ final class Drive implements DriveChoice.Seat {
 
   private volatile KnownDrive known;
   private volatile @Nullable OpenDrive open;
+  private volatile @Nullable OpenDrive readable;
   private volatile Gauge gauge;
   private volatile Condition condition;
   private volatile Catalogue.Totals lastTotals = new Catalogue.Totals(0, 0);
@@ -85,6 +86,13 @@ final class Drive implements DriveChoice.Seat {
   /** Null while it is out of service. */
   @Nullable OpenDrive open() {
     return open;
+  }
+
+  /**
+   * Its store while that is open, even if the drive is out of service because it takes no writes.
+   */
+  @Nullable OpenDrive readable() {
+    return readable;
   }
 
   Gauge gauge() {
@@ -159,13 +167,33 @@ final class Drive implements DriveChoice.Seat {
         });
   }
 
-  void serve(OpenDrive opened) {
+  /**
+   * @param writeFault why it serves only reads, if so
+   */
+  void serve(OpenDrive opened, Optional<Finding> writeFault) {
     update(
         () -> {
-          open = opened;
-          fault = null;
+          readable = opened;
           failedPieces.clear();
+          apply(opened, writeFault);
         });
+  }
+
+  /**
+   * Begins or ends a time in which it serves only reads, unless that store was closed meanwhile.
+   */
+  void setWriteFault(OpenDrive store, Optional<Finding> writeFault) {
+    update(
+        () -> {
+          if (store.equals(readable)) {
+            apply(store, writeFault);
+          }
+        });
+  }
+
+  private void apply(OpenDrive store, Optional<Finding> writeFault) {
+    fault = writeFault.orElse(null);
+    open = writeFault.isEmpty() ? store : null;
   }
 
   /** Takes it out of service, or gives another reason why it is out. Its calls fail. */
@@ -182,22 +210,30 @@ final class Drive implements DriveChoice.Seat {
     var ended = new ArrayList<OpenDrive>();
     update(
         () -> {
-          var was = open;
+          var was = readable;
           if (was != null) {
             lastTotals = was.blobs.catalogue().totals();
             watch.ended(was, why != null && UNSOUND.contains(why.state()));
             ended.add(was);
           }
           open = null;
+          readable = null;
           fault = why == null ? fault : why;
         });
     ended.forEach(OpenDrive::end);
   }
 
-  /** Counts an I/O error. */
-  void failed(String piece, Throwable failure) {
+  /**
+   * Counts an I/O error. Unreadable sectors alone never take a drive out: the rest is still needed.
+   */
+  void countError() {
     errors.incrementAndGet();
     watch.probeSoon();
+  }
+
+  /** Counts a call that has failed for another reason than damage. */
+  void failed(String piece, Throwable failure) {
+    countError();
     if (set.isSeveral() && Hardware.fault(failure).isPresent() && isFailing(piece)) {
       takeOut(State.FAILING, "its calls fail: " + Reason.of(failure));
     }
@@ -251,7 +287,7 @@ final class Drive implements DriveChoice.Seat {
 
   DriveStatus status() {
     var now = condition;
-    var serving = open;
+    var serving = readable;
     var totals = serving == null ? lastTotals : serving.blobs.catalogue().totals();
     var measured = gauge;
     return new DriveStatus(

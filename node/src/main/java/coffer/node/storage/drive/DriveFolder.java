@@ -3,6 +3,7 @@ package coffer.node.storage.drive;
 import coffer.kms.durable.DurableFile;
 import coffer.kms.stage.Reason;
 import coffer.node.runtime.LockFile;
+import coffer.node.storage.disk.Disk;
 import coffer.node.storage.drive.DriveStatus.State;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -28,10 +28,6 @@ record DriveFolder(Path path, boolean isData) {
   private static final Set<String> NO_CONTENT =
       Set.of(
           "lost+found", "mirror", "roster", "roster.lock", "fork", "fork.partial", LOCK, PARTIAL);
-
-  /** A store that lacks one of these would open as if it had never had their content. */
-  private static final List<String> STORE_FILES =
-      List.of("db/CURRENT", "watermark", "journal/watermark");
 
   Path chunks() {
     return path.resolve("chunks");
@@ -68,12 +64,11 @@ record DriveFolder(Path path, boolean isData) {
   }
 
   private Finding inspectStore(Optional<String> id) throws IOException {
-    for (var file : STORE_FILES) {
-      if (!Files.exists(chunks().resolve(file))) {
-        return content(chunks()).isEmpty()
-            ? new Finding(State.EMPTY, "its folder chunks is empty or gone", id)
-            : new Finding(State.FAILING, "it lacks the file chunks/" + file, id);
-      }
+    var missing = Disk.missingFolder(chunks());
+    if (missing.isPresent()) {
+      return content(chunks()).isEmpty()
+          ? new Finding(State.EMPTY, "its folder chunks is empty or gone", id)
+          : new Finding(State.FAILING, "it lacks the folder chunks/" + missing.get(), id);
     }
     return new Finding(State.SERVING, "", id);
   }

@@ -139,7 +139,7 @@ final class DriveList {
     }
     awaitTried(awaited, set.timeouts.answer());
     for (var drive : awaited) {
-      if (!drive.watch.tried.isDone() && drive.open() == null) {
+      if (!drive.watch.tried.isDone() && drive.readable() == null) {
         drive.takeOut(State.HUNG, "its store has not opened yet");
       }
     }
@@ -233,10 +233,11 @@ final class DriveList {
       Disk.setAside(chunks, setup.clock(), failed);
       disk = opening.get();
     }
-    drive.serve(new OpenDrive(drive, set, disk, chunks, () -> {}));
+    var opened = new OpenDrive(drive, set, disk, chunks, () -> {});
+    drive.serve(opened, opened.writeFault());
     first = disk;
     unopened = Optional.empty();
-    setup.dataOpened().run();
+    drive.watch.reportOpened();
   }
 
   /** Looks at folders side by side; one that does not answer in time is hung. */

@@ -81,9 +81,18 @@ final class DriveSet {
   }
 
   List<OpenDrive> inService() {
+    return stores(Drive::open);
+  }
+
+  /** The drives in service, and those that serve only reads. */
+  List<OpenDrive> readable() {
+    return stores(Drive::readable);
+  }
+
+  private List<OpenDrive> stores(Function<Drive, @Nullable OpenDrive> store) {
     var open = new ArrayList<OpenDrive>();
     for (var drive : drives) {
-      var serving = drive.open();
+      var serving = store.apply(drive);
       if (serving != null) {
         open.add(serving);
       }
@@ -245,7 +254,7 @@ final class DriveSet {
     clock.stop();
     var closing = new LinkedHashMap<Drive, CompletableFuture<Void>>();
     for (var drive : drives) {
-      var open = drive.open();
+      var open = drive.readable();
       boolean answers = open == null ? drive.state() != State.HUNG : !open.isSlow();
       var stopped = drive.watch.stop();
       if (answers) {

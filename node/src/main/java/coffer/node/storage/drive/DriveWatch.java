@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The worker that looks after one drive: it opens the store, checks identity, space and writes,
  * takes the drive out of service, and puts it back. Whatever hangs with the drive hangs here. While
- * a node has one drive, it only measures.
+ * a node has one drive, it only measures, and reports the store's own faults.
  */
 final class DriveWatch {
   private static final Logger LOG = LoggerFactory.getLogger(DriveWatch.class);
@@ -52,6 +52,13 @@ final class DriveWatch {
   private @Nullable FileStore fileSystem;
   private @Nullable Object inode;
   private String fileSystemName = "";
+  private Optional<Finding> probeFault = Optional.empty();
+  private long reportedChanges;
+
+  /** Whether the store was opened without the drive's lock, which needs a writable file system. */
+  private boolean unlocked;
+
+  private volatile boolean openingUnreported;
 
   DriveWatch(Drive drive, DriveSet set) {
     this.drive = drive;
@@ -102,7 +109,7 @@ final class DriveWatch {
   void check() {
     long since = lookingSince;
     long lookNanos = since == IDLE ? 0 : set.time() - since;
-    var open = drive.open();
+    var open = drive.readable();
     var hung = set.timeouts.hung();
     if (open == null ? lookNanos > hung.toNanos() : open.check(lookNanos)) {
       drive.takeOut(State.HUNG, "it has not answered for " + Count.of(hung.toSeconds(), "second"));
@@ -139,16 +146,20 @@ final class DriveWatch {
 
   private void failed(Exception failure) {
     var fault = Hardware.fault(failure);
-    if (!set.isSeveral() || stopped || fault.isEmpty() && drive.open() != null) {
+    if (!set.isSeveral() || stopped || fault.isEmpty() && drive.readable() != null) {
       LOG.debug("cannot look at {}: {}", drive, Reason.of(failure));
     } else {
-      drive.takeOut(fault.orElse(State.FAILING), Reason.of(failure));
+      drive.takeOut(
+          probeFault.map(Finding::state).or(() -> fault).orElse(State.FAILING), Reason.of(failure));
     }
   }
 
   private void look() throws IOException {
-    var open = drive.open();
+    var open = drive.readable();
     if (!set.isSeveral()) {
+      if (open != null) {
+        followWriteFault(open);
+      }
       measure(open, set.setup.data());
     } else if (drive.known().role() == Role.DRAINED) {
       drive.close();
@@ -158,9 +169,37 @@ final class DriveWatch {
         requireSame(open.store);
         probeIfDue(open.store);
         measure(open, open.store);
+        followWriteFault(open);
       } else if (closed.isDone() && set.time() >= retryAt) {
         open();
       }
+    }
+  }
+
+  /** Keeps the drive out of service, but readable, for as long as it takes no writes. */
+  private void followWriteFault(OpenDrive open) {
+    if (unlocked && probeFault.isEmpty()) {
+      // The next look opens it again, with its lock.
+      drive.close();
+      return;
+    }
+    long changes = open.disk.changes();
+    drive.setWriteFault(open, probeFault.or(open::writeFault));
+    if (changes != reportedChanges) {
+      reportedChanges = changes;
+      set.changed(true);
+    }
+    if (openingUnreported) {
+      reportOpened();
+    }
+  }
+
+  /** Calls {@link DriveSetup#dataOpened}, which writes, as soon as the drive takes writes. */
+  void reportOpened() {
+    boolean writable = drive.open() != null;
+    openingUnreported = !writable;
+    if (writable) {
+      set.setup.dataOpened().run();
     }
   }
 
@@ -206,15 +245,14 @@ final class DriveWatch {
     inode = now;
   }
 
-  private void probeIfDue(Path store) throws IOException {
-    if (set.time() >= probeAt) {
+  private void probeIfDue(Path store) {
+    if (set.time() >= probeAt || probeFault.isPresent()) {
       probeAt = set.time() + set.timeouts.probe().toNanos();
       try {
         set.hardware.probe(drive.folder.path(), store);
+        probeFault = Optional.empty();
       } catch (IOException failed) {
-        if (Hardware.fault(failed).isPresent()) {
-          throw failed;
-        }
+        probeFault = Hardware.fault(failed).map(state -> Finding.fault(state, Reason.of(failed)));
       }
     }
   }
@@ -224,8 +262,12 @@ final class DriveWatch {
     probeAt = 0;
     probeIfDue(store);
     written = true;
-
-    var lock = drive.folder.lock();
+    if (probeFault.isPresent() && Disk.missingFolder(store).isPresent()) {
+      drive.takeOut(probeFault.get().state(), probeFault.get().reason());
+      return;
+    }
+    unlocked = probeFault.isPresent();
+    AutoCloseable lock = unlocked ? () -> {} : drive.folder.lock();
     OpenDrive opened;
     try {
       opened = new OpenDrive(drive, set, openStore(store), store, lock);
@@ -246,10 +288,11 @@ final class DriveWatch {
       // Recovery may have taken long.
       lookingSince = set.time();
       servedAt = set.time();
-      drive.serve(opened);
+      reportedChanges = opened.disk.changes();
+      drive.serve(opened, probeFault.or(opened::writeFault));
     }
     if (drive.folder.isData()) {
-      set.setup.dataOpened().run();
+      reportOpened();
     }
   }
 

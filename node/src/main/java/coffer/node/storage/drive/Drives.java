@@ -41,7 +41,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The pieces on all drives of a node. The data folder is the first drive; while it is the only one,
  * calls go straight to its {@link Disk}. With several, a piece is on one drive and never beside a
- * sibling, and a drive with a fault is left out of all answers until it is back.
+ * sibling, and a drive with a fault is left out of all answers until it is back. One that only
+ * refuses writes still answers reads and {@link #pieces}.
  */
 public final class Drives implements LocalBlobs, AutoCloseable {
   private final DriveSet set;
@@ -281,6 +282,17 @@ public final class Drives implements LocalBlobs, AutoCloseable {
   }
 
   @Override
+  public CompletionStage<List<HeldBlob>> piecesInService(List<String> blobIds) {
+    var disk = only();
+    return disk != null ? disk.pieces(blobIds) : reads.piecesInService(blobIds);
+  }
+
+  @Override
+  public boolean hasReadOnlyDrives() {
+    return set.readable().stream().anyMatch(store -> store.drive.open() == null);
+  }
+
+  @Override
   public CompletionStage<Void> delete(List<String> blobIds) {
     var disk = only();
     return disk != null ? disk.delete(blobIds) : writes.delete(blobIds, false);
@@ -398,6 +410,8 @@ public final class Drives implements LocalBlobs, AutoCloseable {
         // A full or failing drive must not keep the others from being erased.
         remains.add("drive " + open.drive.name() + " cannot be erased: " + Reason.of(failed));
       }
+      Disk.setAsideFiles(open.drive.folder.chunks())
+          .forEach(file -> remains.add(file + " was set aside as damaged: delete it"));
       try (var setAside = Files.newDirectoryStream(open.drive.folder.path(), "chunks.damaged-*")) {
         setAside.forEach(folder -> remains.add(folder + " was set aside as damaged: delete it"));
       }

@@ -1,23 +1,19 @@
 package coffer.node.storage.drive;
 
-import coffer.kms.stage.Reason;
+import coffer.node.storage.DiskErrors;
 import coffer.node.storage.disk.Disk;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.node.storage.drive.DriveStatus.State;
+import coffer.node.storage.file.WriteTrial;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The calls that reach a drive itself. Tests override them with ones that hang or fail. */
 class Hardware {
-  private static final int PROBE_BYTES = 4096;
 
   /** The sizes of a file system. */
   record Space(long totalBytes, long freeBytes) {}
@@ -33,15 +29,7 @@ class Hardware {
 
   /** Creates, writes and flushes a file in the folder of the drive's store; none remains. */
   void probe(Path drive, Path store) throws IOException {
-    try (var file =
-        FileChannel.open(
-            store.resolve("probe"),
-            StandardOpenOption.CREATE,
-            StandardOpenOption.WRITE,
-            StandardOpenOption.DELETE_ON_CLOSE)) {
-      file.write(ByteBuffer.allocate(PROBE_BYTES));
-      file.force(false);
-    }
+    WriteTrial.probe(store);
   }
 
   /** The same text for all folders on one file system. */
@@ -51,17 +39,12 @@ class Hardware {
         : fileSystem.type() + ":" + Files.getAttribute(folder, "unix:dev");
   }
 
-  /** What a failure says about the drive; empty if it may be sound. Java has only the text. */
+  /** What a failure says about the drive; empty if it may be sound. */
   static Optional<State> fault(Throwable failure) {
-    var text = Reason.of(failure);
-    if (Stream.of("No space left", "quota exceeded", "Too many open files")
-        .anyMatch(text::contains)) {
+    if (DiskErrors.isShortage(failure)) {
       return Optional.empty();
     }
-    boolean refused =
-        failure instanceof AccessDeniedException
-            || text.contains("Read-only file system")
-            || text.contains("Operation not permitted");
+    boolean refused = failure instanceof AccessDeniedException || DiskErrors.isReadOnly(failure);
     return Optional.of(refused ? State.READ_ONLY : State.FAILING);
   }
 }

@@ -6,11 +6,13 @@ import coffer.node.peer.partition.Catalogue;
 import coffer.node.runtime.dispatch.SerialExecutor;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
+import coffer.node.storage.DiskErrors;
 import coffer.node.storage.disk.Disk;
 import coffer.node.storage.disk.LocalBlobs;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -104,6 +106,7 @@ final class OpenDrive {
     blobs = set.hardware.blobs(drive.folder.path(), disk);
     answeredAt = set.time();
     blobs.catalogue().onCorrection(set::corrected);
+    disk.onChange(drive.watch::wake);
   }
 
   /**
@@ -166,11 +169,19 @@ final class OpenDrive {
     if (!is(Kind.BUSY, failure)) {
       answeredAt = set.time();
     }
-    if (is(Kind.FAILED, failure) && !ended) {
+    if (is(Kind.DAMAGED, failure) && DiskErrors.isIoError(failure)
+        || is(Kind.FAILED, failure) && disk.fault().isPresent()) {
+      drive.countError();
+    } else if (is(Kind.FAILED, failure) && !ended) {
       drive.failed(piece, failure);
     } else if (is(Kind.FULL, failure)) {
       drive.watch.wake();
     }
+  }
+
+  /** Why the store takes no writes, if so. */
+  Optional<Finding> writeFault() {
+    return disk.fault().map(reason -> Finding.fault(DriveStatus.State.READ_ONLY, reason));
   }
 
   /** Asks the catalogue on a thread of this drive. */

@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The search for a piece: on its likeliest drive, then on all others at once. Nothing blocks. */
@@ -44,15 +45,15 @@ final class PieceReads {
     this.set = set;
   }
 
-  /** Null if that drive is out of service. */
+  /** Null if that drive cannot be read. */
   @Nullable OpenDrive likeliest(BlobId piece) {
     var id = piece.hex();
     var found = astray.get(slot(id));
     if (found != null && found.piece().equals(id)) {
-      return found.drive().open();
+      return found.drive().readable();
     }
     var choice = set.choice();
-    return choice.seats().isEmpty() ? null : choice.home(piece.piece()).open();
+    return choice.seats().isEmpty() ? null : choice.home(piece.piece()).readable();
   }
 
   private static int slot(String id) {
@@ -85,7 +86,28 @@ final class PieceReads {
             });
   }
 
+  /** Includes the drives that serve only reads, as far as they answer. */
   CompletionStage<List<HeldBlob>> pieces(List<String> ids) {
+    var found = piecesInService(ids);
+    for (var store : set.readable()) {
+      if (store.drive.open() == null) {
+        var more =
+            store
+                .callInParts(Manner.TRY, checked(ids), LocalBlobs::pieces)
+                .exceptionally(_ -> List.of());
+        found =
+            found.thenCombine(
+                more,
+                (known, parts) ->
+                    Stream.concat(known.stream(), parts.stream().flatMap(List::stream))
+                        .distinct()
+                        .toList());
+      }
+    }
+    return found;
+  }
+
+  CompletionStage<List<HeldBlob>> piecesInService(List<String> ids) {
     var checked = checked(ids);
     return set.askAll(drive -> drive.callInParts(Manner.LOOKUP, checked, LocalBlobs::pieces))
         .thenApply(
@@ -135,7 +157,10 @@ final class PieceReads {
                 .whenComplete(
                     (value, failure) -> {
                       if (failure != null) {
-                        failures.put(drive, failure);
+                        // A drive that is out of service may fail reads of sound pieces.
+                        boolean isAway =
+                            drive.drive.open() == null && !OpenDrive.is(Kind.MISSING, failure);
+                        failures.put(drive, isAway ? drive.away() : failure);
                         if (unanswered.decrementAndGet() == 0) {
                           otherwise.run();
                         }
@@ -157,7 +182,7 @@ final class PieceReads {
     }
 
     void askOthers() {
-      var others = set.inService();
+      var others = set.readable();
       others.removeAll(failures.keySet());
       ask(others, Manner.TRY, this::waitForStalled);
     }

@@ -1,10 +1,12 @@
 package coffer.node.storage.file;
 
 import coffer.kms.durable.DurableFile;
+import coffer.kms.stage.Reason;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
+import coffer.node.storage.DiskErrors;
 import coffer.node.storage.ShardSums;
 import coffer.node.storage.StoredRange;
 import coffer.node.storage.file.BlobFooter.Form;
@@ -18,8 +20,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +60,9 @@ public final class BlobFiles {
 
   private final PreparedFiles prepared;
 
+  /** Whole files that a crash left in {@code new}, and that the disk refused to rename. */
+  private final Map<BlobId, Path> unnamed = new ConcurrentHashMap<>();
+
   private BlobFiles(Path folder) throws IOException {
     this.folder = folder;
     var absolute = folder.toAbsolutePath();
@@ -67,17 +74,29 @@ public final class BlobFiles {
   public static BlobFiles open(Path folder) throws IOException {
     var files = new BlobFiles(folder);
     for (var left : files.prepared.left()) {
-      var blob = Files.size(left) == 0 ? Optional.<BlobId>empty() : whole(left);
-      if (blob.isPresent()) {
-        LOG.info("blob {} was finished just before a crash", blob.get());
-        // A killed process may not have flushed it.
-        DurableFile.force(left);
-        files.name(left, blob.get());
-      } else {
-        Files.delete(left);
+      try {
+        files.completeOrDelete(left);
+      } catch (IOException failed) {
+        if (!DiskErrors.isIoError(failed) && !DiskErrors.isReadOnly(failed)) {
+          throw failed;
+        }
+        LOG.debug("{} is left to the next start: {}", left, Reason.of(failed));
       }
     }
     return files;
+  }
+
+  private void completeOrDelete(Path left) throws IOException {
+    var blob = Files.size(left) == 0 ? Optional.<BlobId>empty() : whole(left);
+    if (blob.isEmpty()) {
+      Files.delete(left);
+      return;
+    }
+    LOG.info("blob {} was finished just before a crash", blob.get());
+    unnamed.put(blob.get(), left);
+    // A killed process may not have flushed it.
+    DurableFile.force(left);
+    name(left, blob.get());
   }
 
   /** The blob in a file, if all of it is there. */
@@ -99,22 +118,28 @@ public final class BlobFiles {
 
   /** Starts the file of a blob, which is not visible before {@link #name}. */
   public NewBlobFile create(BlobId blob, WriteMode mode) throws IOException {
-    return new NewBlobFile(blob, prepared.take(), mode, BUFFERS);
+    try {
+      return new NewBlobFile(blob, prepared.take(), mode, BUFFERS);
+    } catch (NoSuchFileException deleted) {
+      prepared.discard();
+      return new NewBlobFile(blob, prepared.take(), mode, BUFFERS);
+    }
   }
 
   /** Makes a file that is {@link NewBlobFile#complete} visible; it replaces an older replica. */
   public void name(Path file, BlobId blob) throws IOException {
-    var path = path(blob);
+    var path = path(folder, blob);
     try {
       Files.move(file, path, StandardCopyOption.ATOMIC_MOVE);
     } catch (NoSuchFileException first) {
       PreparedFiles.createFolder(path.resolveSibling(""));
       Files.move(file, path, StandardCopyOption.ATOMIC_MOVE);
     }
+    unnamed.remove(blob);
   }
 
   private Path path(BlobId blob) {
-    return path(folder, blob);
+    return unnamed.getOrDefault(blob, path(folder, blob));
   }
 
   private static Path path(Path root, BlobId blob) {
@@ -267,6 +292,11 @@ public final class BlobFiles {
       return OptionalLong.of(footer(file, blob).map(BlobFooter::storedBytes).orElse(0L));
     } catch (NoSuchFileException absent) {
       return OptionalLong.empty();
+    } catch (IOException failed) {
+      if (!DiskErrors.isIoError(failed)) {
+        throw failed;
+      }
+      return OptionalLong.of(0);
     }
   }
 

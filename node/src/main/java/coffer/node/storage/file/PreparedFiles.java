@@ -60,6 +60,11 @@ final class PreparedFiles {
     }
   }
 
+  /** Forgets the prepared files, since one was deleted. The next start deletes the others. */
+  synchronized void discard() {
+    free.clear();
+  }
+
   /** An empty file whose name is durable. */
   synchronized Path take() throws IOException {
     if (free.isEmpty()) {

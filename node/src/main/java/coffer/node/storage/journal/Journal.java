@@ -2,17 +2,23 @@ package coffer.node.storage.journal;
 
 import coffer.kms.durable.DurableFile;
 import coffer.node.runtime.mark.Watermark;
+import coffer.node.storage.OpenMode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A write-ahead log of records with a short header and a body. Threads that wait for durability
@@ -20,10 +26,11 @@ import org.jspecify.annotations.Nullable;
  * Safe for use by several threads; blocks.
  *
  * <p>The folder holds {@link JournalFile}s and {@code watermark}, a {@link Watermark} of {@code
- * file number << 32 | offset}: the end of the last acknowledged record. A journal that ends before
- * it has lost acknowledged records.
+ * file number << 32 | offset}: the end of the last acknowledged record. An invalid record before it
+ * is damaged and is skipped, while one after it was torn by a crash and ends its file.
  */
 public final class Journal implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Journal.class);
 
   /** A visitor of the records found when the journal is opened, oldest first. */
   public interface Replay {
@@ -44,7 +51,10 @@ public final class Journal implements AutoCloseable {
 
   private final Path folder;
   private final Limits limits;
-  private final Watermark watermark;
+
+  /** Null, like the current file, if the journal is open for reading. */
+  private final @Nullable Watermark watermark;
+
   private final Runnable onFull;
   private final ByteBuffer buffer;
 
@@ -56,97 +66,121 @@ public final class Journal implements AutoCloseable {
   /** The files with unsynced records, including the current one. */
   private List<JournalFile> unflushed = new ArrayList<>();
 
-  private JournalFile current;
+  private @Nullable JournalFile current;
   private int currentRecords;
   private boolean failed;
 
   /** Files with lower numbers are deleted when they are retired, and not kept to be overwritten. */
   private volatile long reusableFrom;
 
-  private Journal(
-      Path folder, Limits limits, Watermark watermark, Runnable onFull, JournalFile current) {
+  private Journal(Path folder, Limits limits, @Nullable Watermark watermark, Runnable onFull) {
     this.folder = folder;
     this.limits = limits;
     this.watermark = watermark;
     this.onFull = onFull;
-    this.buffer = ByteBuffer.allocateDirect(recordBytesMax(limits.bodyBytesMax()));
-    this.current = current;
+    this.buffer =
+        ByteBuffer.allocateDirect(watermark == null ? 0 : recordBytesMax(limits.bodyBytesMax()));
   }
 
   /**
-   * Opens the journal in {@code folder}, and creates it if there is none. Existing files are
-   * replayed and no longer written to.
+   * Opens the journal in {@code folder}, and creates it if there is none. The intact records of
+   * existing files are replayed, and these files are no longer written to.
    *
+   * @param mode with {@link OpenMode#RECOVER}, replayed records are not durable until the caller
+   *     has copied them
    * @param after the next file gets a higher number than this
    * @param onFull called by an appending thread when a file has become full
-   * @throws DamagedJournalException when it ends before its last acknowledged record
    */
-  public static Journal open(Path folder, Limits limits, long after, Replay replay, Runnable onFull)
+  public static Journal open(
+      Path folder, Limits limits, OpenMode mode, long after, Replay replay, Runnable onFull)
       throws IOException {
-    DurableFile.createFolders(folder);
-    var watermark = Watermark.open(folder.resolve("watermark"));
-    var found = new ArrayList<JournalFile>();
+    boolean writes = mode != OpenMode.READ;
+    if (writes) {
+      DurableFile.createFolders(folder);
+    }
+    var watermark = writes ? Watermark.open(folder.resolve("watermark")) : null;
+    var journal = new Journal(folder, limits, watermark, onFull);
     try {
-      var number = Math.max(after, replay(folder, limits, watermark, replay, found)) + 1;
-      var current = JournalFile.create(folder, number);
-      DurableFile.forceFolder(folder);
-      var journal = new Journal(folder, limits, watermark, onFull, current);
-      found.forEach(file -> journal.files.put(file.number(), file));
-      journal.files.put(number, current);
-      journal.unflushed.add(current);
+      // A number is never used twice, even if its file is lost: its records would count as flushed.
+      long last = Math.max(after, watermark == null ? 0 : watermark.sequence() >>> 32);
+      for (long number : numbers(folder)) {
+        journal.replay(number, mode, replay);
+        last = Math.max(last, number);
+      }
+      if (mode == OpenMode.RECOVER) {
+        JournalFile.removeSpare(folder);
+      }
+      if (writes) {
+        journal.begin(last + 1);
+      }
       return journal;
     } catch (IOException | RuntimeException unopened) {
-      watermark.close();
-      for (var file : found) {
-        file.close();
-      }
+      journal.close();
       throw unopened;
     }
   }
 
-  /** Returns the highest file number. */
-  private static long replay(
-      Path folder, Limits limits, Watermark watermark, Replay replay, List<JournalFile> found)
-      throws IOException {
-    var numbers = numbers(folder);
-    var unread = new ArrayList<JournalFile>();
-    long recovered = 0;
-    boolean continues = true;
-    for (var number : numbers) {
-      var file = JournalFile.reopen(folder, number);
-      if (continues) {
-        found.add(file);
-        int acknowledged =
-            Math.clamp(watermark.sequence() - sequence(number, 0), 0, Integer.MAX_VALUE);
-        continues = file.visit(limits.bodyBytesMax(), acknowledged, replay::record);
-        recovered = sequence(number, file.end());
-      } else {
-        unread.add(file);
-        file.close();
-      }
+  private void replay(long number, OpenMode mode, Replay replay) throws IOException {
+    var file = JournalFile.reopen(folder, number, mode == OpenMode.WRITE);
+    files.put(number, file);
+    // Without a watermark, any record may have been acknowledged.
+    long mark =
+        watermark == null || watermark.sequence() == 0 ? Long.MAX_VALUE : watermark.sequence();
+    int acknowledged = Math.clamp(mark - sequence(number, 0), 0, Integer.MAX_VALUE);
+    boolean hasEnd = file.visit(limits.bodyBytesMax(), acknowledged, replay::record);
+    if (!hasEnd && file.end() < acknowledged && mark != Long.MAX_VALUE) {
+      LOG.error(
+          "{} is damaged from byte {} on; any chunks there are lost", file.path(), file.end());
+    } else if (!hasEnd && !file.hadReadError() && mode == OpenMode.WRITE) {
+      file.appendEnd(buffer);
     }
-    if (recovered < watermark.sequence()) {
-      throw new DamagedJournalException(
-          "it ends in file %d at byte %d, but records were acknowledged up to file %d, byte %d"
-              .formatted(
-                  recovered >>> 32,
-                  recovered & 0xffff_ffffL,
-                  watermark.sequence() >>> 32,
-                  watermark.sequence() & 0xffff_ffffL));
-    }
-    // Nothing in these files was acknowledged, since the file before them was never completed.
-    for (var file : unread) {
-      file.remove();
-    }
-    if (!continues) {
-      // New records go to a new file.
-      found.getLast().appendEnd(ByteBuffer.allocate(JournalFile.PREFIX_BYTES));
-    }
-    for (var file : found) {
+    if (mode == OpenMode.WRITE) {
       // Records that were replayed must also survive the next power cut.
       file.force();
     }
-    return numbers.isEmpty() ? 0 : numbers.getLast();
+  }
+
+  private void begin(long number) throws IOException {
+    var file = JournalFile.create(folder, number);
+    files.put(number, file);
+    unflushed.add(file);
+    current = file;
+    DurableFile.forceFolder(folder);
+  }
+
+  /**
+   * Visits the head and the body of each intact record in a file that has left its journal.
+   *
+   * @throws DamagedJournalException before any visit, if a part of the file is unreadable
+   */
+  public static void readFile(Path path, Limits limits, BiConsumer<ByteBuffer, byte[]> visitor)
+      throws IOException {
+    try (var file =
+        JournalFile.reopen(path.resolveSibling(""), JournalFile.numberOf(path), false)) {
+      file.visit(limits.bodyBytesMax(), Integer.MAX_VALUE, (_, _) -> {});
+      if (!file.hadReadError()) {
+        file.visit(
+            limits.bodyBytesMax(),
+            Integer.MAX_VALUE,
+            (place, head) ->
+                visitor.accept(
+                    head,
+                    bytesOf(
+                        Objects.requireNonNull(
+                            file.checkedBody(place, ByteBuffer.allocate(place.recordBytes()))))));
+      }
+      if (file.hadReadError()) {
+        throw new DamagedJournalException(path.getFileName() + " is unreadable");
+      }
+    }
+  }
+
+  private JournalFile current() {
+    return Objects.requireNonNull(current, "the journal is open for reading");
+  }
+
+  private Watermark watermark() {
+    return Objects.requireNonNull(watermark, "the journal is open for reading");
   }
 
   private static List<Long> numbers(Path folder) throws IOException {
@@ -174,12 +208,13 @@ public final class Journal implements AutoCloseable {
         throw new IOException("the journal has failed to sync");
       }
       var bytes = JournalFile.PREFIX_BYTES + head.length + length;
-      if (current.end() + bytes + JournalFile.PREFIX_BYTES > limits.fileBytes()
-          || currentRecords == limits.fileRecords()) {
+      if (current().end() + bytes + JournalFile.PREFIX_BYTES > limits.fileBytes()
+          || currentRecords == limits.fileRecords()
+          || isIdleAndDeleted()) {
         next();
         full = true;
       }
-      var place = current.append(buffer, head, body, length);
+      var place = current().append(buffer, head, body, length);
       currentRecords++;
       placed.accept(place);
     }
@@ -199,7 +234,7 @@ public final class Journal implements AutoCloseable {
       }
       JournalFile.removeSpare(folder);
       next();
-      reusableFrom = current.number();
+      reusableFrom = current().number();
     }
     // A power cut can bring back a deleted file. Without its end record, it would hide the new one.
     flushing.lock();
@@ -210,11 +245,45 @@ public final class Journal implements AutoCloseable {
     }
   }
 
+  /**
+   * Continues in a new file if the current one was deleted, whose records last only while it is
+   * open.
+   */
+  public void leaveDeletedFile() throws IOException {
+    synchronized (this) {
+      if (!Files.notExists(current().path())) {
+        return;
+      }
+      next();
+    }
+    onFull.run();
+  }
+
+  /** Whether a flush has failed. The journal then takes no more records. */
+  public synchronized boolean hasFailed() {
+    return failed;
+  }
+
+  /** The path of a file, if the disk has failed a read of it. */
+  public Optional<Path> unreadableFile(long number) {
+    return Optional.ofNullable(files.get(number))
+        .filter(JournalFile::hadReadError)
+        .map(JournalFile::path)
+        .filter(path -> !Files.notExists(path));
+  }
+
+  /** Costs one stat for each flush at most. A busy journal relies on {@link #leaveDeletedFile}. */
+  private boolean isIdleAndDeleted() {
+    var file = current();
+    return (file.end() == 0 || watermark().sequence() == sequence(file.number(), file.end()))
+        && Files.notExists(file.path());
+  }
+
   private void next() throws IOException {
-    var next = JournalFile.create(folder, current.number() + 1);
+    var next = JournalFile.create(folder, current().number() + 1);
     try {
       DurableFile.forceFolder(folder);
-      current.appendEnd(buffer);
+      current().appendEnd(buffer);
     } catch (IOException unwritten) {
       next.remove();
       throw unwritten;
@@ -260,7 +329,7 @@ public final class Journal implements AutoCloseable {
   }
 
   private boolean isDurable(Place place) {
-    return watermark.sequence() >= sequence(place.file(), place.end());
+    return watermark().sequence() >= sequence(place.file(), place.end());
   }
 
   /** The previous holder of the lock may have synced the record. */
@@ -278,14 +347,14 @@ public final class Journal implements AutoCloseable {
         throw new IOException("the journal has failed to sync");
       }
       written = unflushed;
-      unflushed = new ArrayList<>(List.of(current));
-      end = sequence(current.number(), current.end());
+      unflushed = new ArrayList<>(List.of(current()));
+      end = sequence(current().number(), current().end());
     }
     try {
       for (var file : written) {
         file.force();
       }
-      watermark.advance(end);
+      watermark().advance(end);
     } catch (IOException unflushable) {
       // After a failed fsync the disk's state is unknown, and a second fsync may wrongly succeed.
       synchronized (this) {
@@ -312,9 +381,10 @@ public final class Journal implements AutoCloseable {
    */
   public byte @Nullable [] readChecked(Place place) throws IOException {
     var body = readChecked(place, ByteBuffer.allocate(place.recordBytes()));
-    if (body == null) {
-      return null;
-    }
+    return body == null ? null : bytesOf(body);
+  }
+
+  private static byte[] bytesOf(ByteBuffer body) {
     var bytes = new byte[body.remaining()];
     body.get(bytes);
     return bytes;
@@ -348,7 +418,7 @@ public final class Journal implements AutoCloseable {
 
   /** The full files, oldest first. */
   public synchronized List<Long> full() {
-    return List.copyOf(files.headMap(current.number()).keySet());
+    return List.copyOf(files.headMap(current().number()).keySet());
   }
 
   /** Releases a {@link #full} file. One such file is kept to be overwritten by a later one. */
@@ -364,7 +434,7 @@ public final class Journal implements AutoCloseable {
     } finally {
       flushing.unlock();
     }
-    if (file != null && number < reusableFrom) {
+    if (file != null && (number < reusableFrom || file.hadReadError())) {
       file.remove();
     } else if (file != null) {
       file.retire();
@@ -376,6 +446,8 @@ public final class Journal implements AutoCloseable {
     for (var file : files.values()) {
       file.close();
     }
-    watermark.close();
+    if (watermark != null) {
+      watermark.close();
+    }
   }
 }

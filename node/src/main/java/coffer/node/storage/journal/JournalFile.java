@@ -1,5 +1,7 @@
 package coffer.node.storage.journal;
 
+import coffer.kms.stage.Reason;
+import coffer.node.storage.DiskErrors;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
@@ -31,6 +33,7 @@ final class JournalFile implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(JournalFile.class);
   private static final int SEARCH_BYTES = 64 << 10;
+  private static final int SECTOR_BYTES = 4096;
   private static final String SUFFIX = ".journal";
   private static final String SPARE = "spare";
   private static final byte RECORD = 1;
@@ -45,6 +48,7 @@ final class JournalFile implements AutoCloseable {
   private final Path path;
   private final FileChannel channel;
   private int end;
+  private volatile boolean hadReadError;
 
   private JournalFile(long number, Path path, FileChannel channel) {
     this.number = number;
@@ -74,9 +78,11 @@ final class JournalFile implements AutoCloseable {
     Files.deleteIfExists(folder.resolve(SPARE));
   }
 
-  /** Opens an existing file for reading. */
-  static JournalFile reopen(Path folder, long number) throws IOException {
-    return open(folder, number, StandardOpenOption.READ, StandardOpenOption.WRITE);
+  /** Opens an existing file for its replay. */
+  static JournalFile reopen(Path folder, long number, boolean writable) throws IOException {
+    return writable
+        ? open(folder, number, StandardOpenOption.READ, StandardOpenOption.WRITE)
+        : open(folder, number, StandardOpenOption.READ);
   }
 
   private static JournalFile open(Path folder, long number, StandardOpenOption... how)
@@ -97,6 +103,15 @@ final class JournalFile implements AutoCloseable {
 
   long number() {
     return number;
+  }
+
+  Path path() {
+    return path;
+  }
+
+  /** Whether the disk has failed a read. The bytes there may still be intact. */
+  boolean hadReadError() {
+    return hadReadError;
   }
 
   /** The end of the last record. */
@@ -172,6 +187,27 @@ final class JournalFile implements AutoCloseable {
       return true;
     } catch (ClosedChannelException removed) {
       return false;
+    } catch (IOException failed) {
+      if (!DiskErrors.isIoError(failed)) {
+        throw failed;
+      }
+      hadReadError = true;
+      throw new DamagedJournalException(
+          path.getFileName() + " is unreadable: " + Reason.of(failed));
+    }
+  }
+
+  /** Fills a new buffer, and leaves zeros for unreadable sectors. */
+  private void fillReadable(ByteBuffer buffer, long offset) throws IOException {
+    while (buffer.hasRemaining()) {
+      try {
+        if (!fill(buffer, offset)) {
+          throw new ClosedChannelException();
+        }
+      } catch (DamagedJournalException unreadable) {
+        int restOfSector = SECTOR_BYTES - (int) ((offset + buffer.position()) % SECTOR_BYTES);
+        buffer.position(Math.min(buffer.limit(), buffer.position() + restOfSector));
+      }
     }
   }
 
@@ -231,7 +267,7 @@ final class JournalFile implements AutoCloseable {
     for (int from = end + 1; from <= limit; from += SEARCH_BYTES) {
       int offsets = Math.min(SEARCH_BYTES, limit - from + 1);
       var window = ByteBuffer.allocate(offsets - 1 + PREFIX_BYTES);
-      fill(window, from);
+      fillReadable(window, from);
       for (int at = 0; at < offsets; at++) {
         var place = hasOwnNumber(window, at) ? placeAt(from + at, bodyBytesMax) : null;
         if (place != null && validRecord(place) != null) {
@@ -249,7 +285,7 @@ final class JournalFile implements AutoCloseable {
       return null;
     }
     var prefix = ByteBuffer.allocate(PREFIX_BYTES);
-    fill(prefix, offset);
+    fillReadable(prefix, offset);
     int bodyBytes = prefix.getInt(16);
     if (!hasOwnNumber(prefix, 0) || bodyBytes < 0 || bodyBytes > bodyBytesMax) {
       return null;
@@ -260,14 +296,16 @@ final class JournalFile implements AutoCloseable {
 
   private @Nullable ByteBuffer validRecord(Place place) throws IOException {
     var record = ByteBuffer.allocate(place.recordBytes());
-    fill(record, place.offset());
+    fillReadable(record, place.offset());
     return isValid(record.flip()) ? record : null;
   }
 
   /** Closes the file, and keeps it to be overwritten by a later one. */
   void retire() throws IOException {
     close();
-    Files.move(path, path.resolveSibling(SPARE), StandardCopyOption.ATOMIC_MOVE);
+    if (!Files.notExists(path)) {
+      Files.move(path, path.resolveSibling(SPARE), StandardCopyOption.ATOMIC_MOVE);
+    }
   }
 
   /** Closes and deletes the file. */

@@ -24,9 +24,22 @@ public record Plan(List<PieceId> build, List<PieceId> waiting, List<PieceId> sou
    * @param slots as {@link ClusterMap#slots}
    * @param copies as {@link ClusterMap#copies}
    * @param stock includes the damaged pieces
+   * @param readOnly those of its pieces in the stock that are only on read-only drives. They are
+   *     sources, and need a place on another drive.
    */
   public record Facts(
-      String nodeId, List<PieceId> lacking, List<Slot> slots, List<Slot> copies, Stock stock) {
+      String nodeId,
+      List<PieceId> lacking,
+      List<Slot> slots,
+      List<Slot> copies,
+      Stock stock,
+      Set<PieceId> readOnly) {
+
+    /** The facts of a node without read-only drives. */
+    public Facts(
+        String nodeId, List<PieceId> lacking, List<Slot> slots, List<Slot> copies, Stock stock) {
+      this(nodeId, lacking, slots, copies, stock, Set.of());
+    }
 
     /**
      * The node's pieces that fill no slot. They need not keep a sibling off their drive, unless
@@ -52,7 +65,11 @@ public record Plan(List<PieceId> build, List<PieceId> waiting, List<PieceId> sou
     }
 
     private boolean holds(PieceId piece) {
-      return stock.held().contains(here(piece));
+      return stock.held().contains(here(piece)) && !readOnly.contains(piece);
+    }
+
+    private boolean hasSourceFor(PieceId piece) {
+      return readOnly.contains(piece) || stock.yields(here(piece));
     }
   }
 
@@ -65,9 +82,7 @@ public record Plan(List<PieceId> build, List<PieceId> waiting, List<PieceId> sou
   public record Room(ToIntFunction<String> drives, ToIntFunction<PieceId> vacancies) {}
 
   public static Plan of(Facts blob, Room room) {
-    var possible =
-        blob.lacking().stream()
-            .collect(Collectors.partitioningBy(piece -> blob.stock().yields(blob.here(piece))));
+    var possible = blob.lacking().stream().collect(Collectors.partitioningBy(blob::hasSourceFor));
     var wanted = possible.getOrDefault(true, List.of());
     var build = fitting(isInVain(blob, room) ? meanwhile(blob, room) : wanted, blob, room);
     return new Plan(
@@ -140,6 +155,7 @@ public record Plan(List<PieceId> build, List<PieceId> waiting, List<PieceId> sou
             .filter(slot -> slot.nodeId().equals(blob.nodeId()))
             .map(Slot::piece)
             .filter(piece -> piece.isSiblingOf(first) && !surplus.contains(piece))
+            .filter(blob::holds)
             .distinct()
             .count();
     return Math.max(found, room.drives().applyAsInt(blob.nodeId()) - (int) siblings);

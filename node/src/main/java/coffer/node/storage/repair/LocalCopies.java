@@ -1,11 +1,13 @@
 package coffer.node.storage.repair;
 
+import coffer.kms.stage.Backoff;
 import coffer.kms.stage.Reason;
 import coffer.node.peer.partition.BlobList;
 import coffer.node.peer.partition.ListedBlob;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Scope;
 import coffer.node.runtime.pace.Throttle;
+import coffer.node.storage.RetrySchedule;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
@@ -40,6 +42,10 @@ public final class LocalCopies implements AutoCloseable {
   private static final long BYTES_PER_SECOND = 256L << 20;
   private static final Duration SAVE_PAUSE = Duration.ofMillis(500);
   private static final Duration FORGET_PAUSE = Duration.ofSeconds(30);
+
+  /** A read error can pass, so damaged pieces are read again, ever more rarely. */
+  private final RetrySchedule rereads =
+      new RetrySchedule(new Backoff(FORGET_PAUSE, Duration.ofDays(1)));
 
   private final LocalBlobs local;
   private final DamagedCopies damaged;
@@ -99,6 +105,7 @@ public final class LocalCopies implements AutoCloseable {
       return;
     }
     local.onDamage(this::recheck);
+    local.onServiceChange(() -> damaged.blobIds().forEach(this::recheck));
     damaged.blobIds().forEach(this::recheck);
     workers.every(FORGET_PAUSE, "forgetting deleted damaged blobs", this::forgetDeleted);
   }
@@ -182,6 +189,7 @@ public final class LocalCopies implements AutoCloseable {
       case CopyVerdict.Damaged(var chunk) -> {
         if (damaged.add(blobId, chunk)) {
           found.incrementAndGet();
+          rereads.reset();
           LOG.warn("the local replica of blob {} is damaged", blobId);
         }
         saver.wakeIn(SAVE_PAUSE);
@@ -216,6 +224,10 @@ public final class LocalCopies implements AutoCloseable {
   }
 
   private void forgetDeleted() {
+    if (rereads.isDue()) {
+      rereads.postpone();
+      damaged.blobIds().forEach(this::recheck);
+    }
     damaged.blobIds().stream().gather(Gatherers.windowFixed(PAGE)).forEach(this::recheckAbsent);
   }
 

@@ -19,6 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -145,13 +146,15 @@ final class Tasks {
   private Task task(Located found, Optional<String> goodNodeId, Supplier<DriveCounts> drives) {
     var blob = found.blob();
     var map = node.view().map();
+    var readOnly = onReadOnlyDrives(found);
     var facts =
         new Plan.Facts(
             node.view().self().nodeId(),
             blob.pieces(),
             map.slots(blob.scope(), blob.blobId()),
             map.copies(blob.scope(), blob.blobId()),
-            found.stock());
+            found.stock(),
+            readOnly);
     Set<String> surplus =
         blob.isListed()
             ? facts.surplus().stream().map(PieceId::text).collect(Collectors.toSet())
@@ -169,13 +172,32 @@ final class Tasks {
                 .anyAway(blob.isListed() ? blob.scope().among(map.members()) : map.members());
     var sound = found.sources().stream().filter(source -> !isSuspect(source, blob)).toList();
     return new Task(
-        new Rebuilder.Job(plan.build(), blob.storedBytes(), inOrder(found, goodNodeId), surplus),
+        new Rebuilder.Job(
+            plan.build(), blob.storedBytes(), inOrder(found, goodNodeId, readOnly), surplus),
         Stream.concat(plan.waiting().stream(), plan.sourceless().stream().filter(any -> away))
             .toList(),
         away ? List.of() : plan.sourceless(),
         Stock.of(sound).spare(),
         found.allAnswered(),
         drives);
+  }
+
+  /** This node's pieces that can be read, although no drive in service holds them. */
+  private Set<PieceId> onReadOnlyDrives(Located found) {
+    if (!node.local().hasReadOnlyDrives()) {
+      return Set.of();
+    }
+    var own =
+        found.sources().stream()
+            .filter(source -> source.slot().equals(here(source.piece())))
+            .map(Source::piece)
+            .toList();
+    var held =
+        node.local().held(own.stream().map(PieceId::text).toList()).toCompletableFuture().join();
+    return IntStream.range(0, held.length)
+        .filter(at -> held[at] == 0)
+        .mapToObj(own::get)
+        .collect(Collectors.toSet());
   }
 
   private boolean isSuspect(Source source, BlobPieces blob) {
@@ -185,9 +207,12 @@ final class Tasks {
   }
 
   /** A copy may be wrong in spite of its checksums, and is no source for its only chunk. */
-  private List<Source> inOrder(Located found, Optional<String> goodNodeId) {
+  private List<Source> inOrder(Located found, Optional<String> goodNodeId, Set<PieceId> readOnly) {
     Predicate<Source> suspect =
-        source -> source.piece() instanceof PieceId.Copy && isSuspect(source, found.blob());
+        source ->
+            source.piece() instanceof PieceId.Copy
+                && isSuspect(source, found.blob())
+                && !readOnly.contains(source.piece());
     return found.sources().stream()
         .filter(source -> source.chunks() > 1 || !suspect.test(source))
         .sorted(

@@ -1,11 +1,9 @@
 package coffer.node.storage.disk;
 
 import static coffer.node.storage.disk.StoreFolders.copy;
-import static coffer.node.storage.disk.StoreFolders.journalFiles;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.storage.BlobId;
 import coffer.node.storage.BlobId.Lane;
@@ -205,26 +203,6 @@ final class ChunkStoreTest {
       assertArrayEquals(small, readAll(store, blob, small.length));
       assertArrayEquals(large, readAll(store, table, large.length));
     }
-  }
-
-  @Test
-  void truncatedLogWithAcknowledgedWritesIsRejected() throws IOException {
-    var copy = folder.resolve("copy");
-    try (var store = ChunkStore.open(folder.resolve("a"), CLOCK)) {
-      for (int blob = 0; blob < 10; blob++) {
-        write(store, random(100_000));
-      }
-      copy(folder.resolve("a"), copy);
-    }
-    try (var file =
-        FileChannel.open(
-            journalFiles(copy.resolve("journal")).getFirst(), StandardOpenOption.WRITE)) {
-      file.truncate(300_000);
-    }
-    var refused =
-        assertThrows(ChunkStoreException.class, () -> ChunkStore.open(copy, CLOCK).close());
-    assertEquals(Kind.DAMAGED, refused.kind());
-    assertTrue(String.valueOf(refused.getMessage()).contains("lost acknowledged writes"));
   }
 
   /**

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import coffer.node.storage.BlobId;
+import coffer.node.storage.OpenMode;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ final class PackedTablesTest {
   @BeforeEach
   void damageTheSecondOfTwoTables() throws Exception {
     ChunkStore.open(folder, Clock.systemUTC()).close();
-    db = ChunkDatabase.open(folder, 1);
+    db = ChunkDatabase.open(folder, 1, OpenMode.WRITE);
     write(DAMAGED);
     write(1);
     damage(DAMAGED);
@@ -79,7 +80,7 @@ final class PackedTablesTest {
     write(3);
     PackedTables.drop(db, 2);
     db.close();
-    db = ChunkDatabase.open(folder, 1);
+    db = ChunkDatabase.open(folder, 1, OpenMode.WRITE);
     assertEquals(List.of(chunk), chunksOf(3));
     assertEquals(
         Set.of(1L, 3L, PackedTables.COMPACTED_FROM, DAMAGED), PackedTables.sizes(db).keySet());

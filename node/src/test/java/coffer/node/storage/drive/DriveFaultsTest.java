@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.peer.placement.PieceId;
 import coffer.node.runtime.Folders;
@@ -18,7 +17,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -255,26 +253,37 @@ final class DriveFaultsTest extends DrivesFixture {
   }
 
   @Test
-  void damagedStoreIsSetAsideOnlyInACluster() throws IOException {
-    open("b");
-    spread("b");
+  void driveWithADamagedDatabaseServesAllItsPieces() throws IOException {
+    openSettled("b");
+    var pieces = spread("b");
     drives().close();
-    for (var file : Folders.list(path("b/chunks/journal"))) {
-      if (!file.endsWith("watermark")) {
-        Files.delete(file);
-      }
-    }
+    Files.delete(path("b/chunks/db/CURRENT"));
 
     open("b");
-    assertEquals(State.FAILING, status("b").state());
-    assertTrue(status("b").reason().contains("lost acknowledged writes"), status("b").reason());
-    assertRefused("first empty", () -> drives().replace(status("b").id(), Optional.empty()));
-    assertEquals(State.FAILING, status("b").state());
+    awaitState("b", State.SERVING);
+    assertReadable(pieces);
+  }
 
-    standalone = false;
-    open("b");
-    assertEquals(State.SERVING, status("b").state());
-    assertEquals(0, status("b").pieces());
-    assertTrue(Folders.list(path("b")).toString().contains("chunks.damaged-"));
+  @Test
+  void readOnlyDriveIsASourceButNoRedundancyAlsoAfterARestart() {
+    impatient(Duration.ofSeconds(60));
+    openSettled("b");
+    var pieces = on("b", spread("b"));
+    hardware.probeErrors.put(path("b"), "Read-only file system");
+    awaitState("b", State.READ_ONLY);
+    assertReadable(pieces);
+
+    var drives = open("b");
+    awaitState("b", State.READ_ONLY);
+    assertReadable(pieces);
+    await(() -> DriveSet.await(drives.pieces(pieces)).size() == pieces.size());
+    assertEquals(List.of(), DriveSet.await(drives.piecesInService(pieces)));
+    assertArrayEquals(new int[pieces.size()], DriveSet.await(drives.held(pieces)));
+    send(drives.replace(pieces.getFirst(), length())).join();
+    assertEquals(List.of("data"), holders(pieces.getFirst()));
+
+    hardware.probeErrors.clear();
+    awaitState("b", State.SERVING);
+    assertReadable(pieces);
   }
 }

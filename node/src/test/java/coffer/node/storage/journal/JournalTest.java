@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.storage.OpenMode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -36,7 +37,12 @@ final class JournalTest {
   private Journal open() throws IOException {
     replayed.clear();
     return Journal.open(
-        folder, LIMITS, 0, (place, head) -> replayed.add(head.getInt()), full::incrementAndGet);
+        folder,
+        LIMITS,
+        OpenMode.WRITE,
+        0,
+        (place, head) -> replayed.add(head.getInt()),
+        full::incrementAndGet);
   }
 
   private static Place append(Journal journal, int number) {
@@ -146,7 +152,7 @@ final class JournalTest {
   }
 
   @Test
-  void missingAcknowledgedRecordsAreDetected() throws IOException {
+  void lostRecordsHideNoLaterOnesAndNoFileNumberIsUsedTwice() throws IOException {
     Place last;
     try (var journal = open()) {
       append(journal, 0);
@@ -154,11 +160,19 @@ final class JournalTest {
       journal.flush(last);
     }
     truncate(last.file(), last.end() - 1);
-    assertThrows(DamagedJournalException.class, this::open);
-    Files.write(path(last.file()), new byte[last.end()]);
-    assertThrows(DamagedJournalException.class, this::open);
-    Files.delete(path(last.file()));
-    assertThrows(DamagedJournalException.class, this::open);
+    try (var journal = open()) {
+      last = append(journal, 2);
+      journal.flush(last);
+    }
+    open().close();
+    assertEquals(List.of(0, 2), replayed);
+
+    for (int file = 1; file <= 3; file++) {
+      Files.delete(path(file));
+    }
+    try (var journal = open()) {
+      assertTrue(append(journal, 3).file() > last.file());
+    }
   }
 
   /** The ninth record is the last of the full file. Bytes 0 to 19 are a record's prefix. */
@@ -191,7 +205,7 @@ final class JournalTest {
   }
 
   @Test
-  void recordsAfterUnsyncedEndAreDropped() throws IOException {
+  void fileWithoutItsEndDoesNotHideTheNext() throws IOException {
     Place first;
     try (var journal = open()) {
       first = append(journal, 0);
@@ -202,7 +216,7 @@ final class JournalTest {
     }
     truncate(first.file(), first.end() + 100);
     open().close();
-    assertEquals(List.of(0), replayed);
+    assertEquals(List.of(0, 9), replayed);
   }
 
   @Test

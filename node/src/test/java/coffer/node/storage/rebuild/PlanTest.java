@@ -84,6 +84,15 @@ final class PlanTest {
   }
 
   @Test
+  void piecesOnReadOnlyDrivesAreCopiedAsFarAsOtherDrivesAreFree() {
+    var stock = new Stock(shards("5+4", "aaa"));
+    var facts = new Plan.Facts("a", OWN, SLOTS, copies("abc"), stock, Set.copyOf(OWN));
+    assertEquals(
+        new Plan(OWN.subList(0, 1), OWN.subList(1, 3), List.of()),
+        Plan.of(facts, new Plan.Room(_ -> 1, _ -> 1)));
+  }
+
+  @Test
   void remainsOfALostBlobMove() {
     assertEquals(
         new Plan(OWN.subList(0, 1), List.of(), OWN.subList(1, 3)), plan(shards("5+4", "d--bb")));

@@ -1,0 +1,159 @@
+package coffer.node.storage.disk;
+
+import coffer.kms.durable.DurableFile;
+import coffer.kms.stage.Backoff;
+import coffer.kms.stage.Reason;
+import coffer.node.runtime.Count;
+import coffer.node.runtime.Folders;
+import coffer.node.runtime.rocksdb.RowFiles;
+import coffer.node.storage.ChunkStoreException;
+import coffer.node.storage.ChunkStoreException.Kind;
+import coffer.node.storage.RetrySchedule;
+import coffer.node.storage.journal.Journal;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Clock;
+import java.time.Duration;
+import org.rocksdb.RocksDBException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The tables and journal files that the store has given up because it could not read all of them. A
+ * read error can pass, as when an enclosure was away for a moment. So each file is tried again,
+ * ever more rarely, and once it is readable, the blobs that the store lacks are taken from it.
+ */
+final class SetAsideFiles {
+  private static final Logger LOG = LoggerFactory.getLogger(SetAsideFiles.class);
+
+  static final String FOLDER = "set-aside";
+  private static final Duration RETENTION = Duration.ofDays(30);
+  private static final Backoff RETRIES = new Backoff(Duration.ofSeconds(2), Duration.ofDays(1));
+
+  private final Path folder;
+  private final Clock clock;
+  private final RetrySchedule schedule = new RetrySchedule(RETRIES);
+
+  SetAsideFiles(Path store, Clock clock) {
+    this.folder = store.resolve(FOLDER);
+    this.clock = clock;
+  }
+
+  /** Keeps a hard link to the file. Any thread may call it. */
+  void add(Path file) throws IOException {
+    // Each new database numbers its tables from the start.
+    var link =
+        folder.resolve(
+            isTable(file)
+                ? Files.getAttribute(file, "unix:ino") + ".sst"
+                : String.valueOf(file.getFileName()));
+    DurableFile.createFolders(folder);
+    if (!Files.exists(link)) {
+      Folders.link(link, file);
+    }
+    DurableFile.forceFolder(folder);
+    schedule.reset();
+  }
+
+  /** Tries the files again if it is time to. Blocks. */
+  void retry(ChunkStore store) {
+    if (!schedule.isDue()) {
+      return;
+    }
+    schedule.postpone();
+    try {
+      for (var file : Folders.list(folder)) {
+        if (restoreFrom(file, store) || isExpired(file)) {
+          Files.delete(file);
+        }
+      }
+    } catch (IOException failed) {
+      LOG.warn("cannot clean up {}: {}", folder, Reason.of(failed));
+    }
+  }
+
+  private boolean isExpired(Path file) throws IOException {
+    var linked = (FileTime) Files.getAttribute(file, "unix:ctime");
+    return linked.toInstant().plus(RETENTION).isBefore(clock.instant());
+  }
+
+  /** Returns whether the store now has everything that is in the file. */
+  private static boolean restoreFrom(Path file, ChunkStore store) {
+    var restoration = new Restoration(store);
+    try {
+      if (isTable(file)) {
+        RowFiles.verify(file);
+        ChunkTable.visit(file, restoration::tableEntry);
+      } else {
+        Journal.readFile(file, PackedBlobs.LIMITS, restoration::journalRecord);
+      }
+      LOG.info(
+          "{} is readable again, and gave back {}", file, Count.of(restoration.blobs, "piece"));
+      return restoration.complete;
+    } catch (IOException | RocksDBException failed) {
+      LOG.debug("{} is still damaged: {}", file, Reason.of(failed));
+      return false;
+    } finally {
+      if (restoration.blobs > 0) {
+        store.recovery().piecesChanged();
+      }
+    }
+  }
+
+  private static boolean isTable(Path file) {
+    return file.toString().endsWith(".sst");
+  }
+
+  /** Writes blobs of one chunk again. Only release 0.1.0 has put longer ones into shared files. */
+  private static final class Restoration {
+    private final ChunkStore store;
+    private int blobs;
+    private boolean complete = true;
+
+    Restoration(ChunkStore store) {
+      this.store = store;
+    }
+
+    void tableEntry(byte[] key, byte[] value) {
+      switch (ChunkTable.Content.of(key)) {
+        case PACKED_CHUNKS -> restore(ChunkLayout.packedChunk(key), value);
+        case LARGE_CHUNKS -> complete = false;
+        case NO_CHUNKS -> {}
+      }
+    }
+
+    void journalRecord(ByteBuffer head, byte[] body) {
+      var fields = JournaledBlob.Head.of(head);
+      restore(new PackedTables.Chunk(fields.blob(), fields.chunk()), body);
+    }
+
+    private void restore(PackedTables.Chunk chunk, byte[] bytes) {
+      if (bytes.length == 0 || isReadable(chunk)) {
+        return;
+      }
+      if (chunk.number() > 0 || bytes.length == ChunkLayout.CHUNK_BYTES) {
+        complete = false;
+        return;
+      }
+      var blob = new PackedBlob(store, chunk.blob(), 1);
+      blob.append(bytes, bytes.length);
+      blob.finish();
+      blobs++;
+    }
+
+    private boolean isReadable(PackedTables.Chunk chunk) {
+      try {
+        store.readVerified(chunk.blob(), chunk.number());
+        return true;
+      } catch (ChunkStoreException failed) {
+        if (failed.kind() != Kind.MISSING && failed.kind() != Kind.DAMAGED) {
+          throw failed;
+        }
+        return false;
+      }
+    }
+  }
+}
