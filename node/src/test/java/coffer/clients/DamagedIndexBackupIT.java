@@ -99,7 +99,7 @@ final class DamagedIndexBackupIT {
     return JoinedNodes.await(node, status -> status.lastBackup() != null).lastBackup();
   }
 
-  private static void fill(StartedServer node) {
+  static void fill(StartedServer node) {
     try (var s3 = node.s3()) {
       s3.createBucket(create -> create.bucket("kept"));
       for (int number = 0; number < OBJECTS; number++) {
@@ -131,7 +131,7 @@ final class DamagedIndexBackupIT {
         .toList();
   }
 
-  private static void damageRow(Path data) throws IOException {
+  static void damageRow(Path data) throws IOException {
     for (var table : tables(data)) {
       int at = Files.readString(table, StandardCharsets.ISO_8859_1).indexOf("label of row30");
       if (at >= 0) {

@@ -114,6 +114,7 @@ final class QuarantineCommand {
         ? """
         The sweep is PAUSED: interrupted writes cannot explain this many blobs, so none is deleted.
         If objects are missing, stop the node and restore the correct raft/ and index/ folders.
+        After coffer recover, first restore the lost objects that you need.
         If no objects are missing: coffer quarantine resume%s
         """
             .formatted(options)

@@ -7,7 +7,6 @@ import coffer.node.cluster.recover.Recovery;
 import coffer.node.config.DataFolder;
 import coffer.node.config.Quantities;
 import coffer.node.config.StartException;
-import coffer.node.folder.mirror.StoppedMirrors;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -19,10 +18,10 @@ import picocli.CommandLine.Option;
 @Command(
     name = "recover",
     description = {
-      "Forms a new quorum after most voters of a group were permanently lost.",
-      "Start all surviving nodes, then run this on the data folder of one of them. On the folder of"
-          + " a node that refuses to start, it abandons the missing parts. It shows what may be"
-          + " lost and asks for confirmation."
+      "Salvages a damaged index, or forms a new quorum after most voters were lost.",
+      "On a stopped standalone node, it checks the log and the index, saves what can be read, and"
+          + " abandons missing parts. In a cluster, start all surviving nodes, then run this on the"
+          + " data folder of one of them. It shows what may be lost and asks for confirmation."
     })
 final class RecoverCommand implements Runnable, Operator {
   /** A node that restarts itself, as survivors do, is away for up to 20 s. */
@@ -47,8 +46,7 @@ final class RecoverCommand implements Runnable, Operator {
       Recovery.run(settings, patience, this);
       return;
     }
-    StoppedMirrors.recover(folder.configured(), this::tell, this::requireConsent)
-        .ifPresent(home -> Recovery.run(home, patience, this));
+    Recovery.ofStopped(folder.configured(), patience, this);
   }
 
   @Override

@@ -105,12 +105,7 @@ final class BoundRows implements AutoCloseable {
    */
   StandaloneLogs openAlone(Path raft, Map<String, IndexRows> rows) {
     key.ifPresent(
-        known ->
-            rows.forEach(
-                (group, of) ->
-                    of.chain(
-                        known.derive("coffer/index-entries/v1/" + group, RowBinding.KEY_BYTES),
-                        known.allBound())));
+        known -> rows.forEach((group, of) -> of.chain(entryKey(group), known.allBound())));
     try {
       var logs = StandaloneLogs.open(raft, rows);
       rows.values().forEach(IndexRows::replayed);
@@ -118,6 +113,11 @@ final class BoundRows implements AutoCloseable {
     } catch (ForgedRowException forged) {
       throw new DamagedLogException("the log in " + raft + " holds " + forged.getMessage());
     }
+  }
+
+  /** The key that authenticates the entries of a standalone node's log. */
+  byte[] entryKey(String group) {
+    return key.orElseThrow().derive("coffer/index-entries/v1/" + group, RowBinding.KEY_BYTES);
   }
 
   /** Whether rows of an older release may still lack a code. */

@@ -202,7 +202,7 @@ final class ClusterCalls {
 
   /** Starts the background work: the scrubs of the rows, and the {@link LevelKeeper}. */
   void start(Map<String, IndexGroup> own, Map<String, IndexRows> ownRows, Runnable restart) {
-    ownRows.values().forEach(of -> of.health().onLeftClosed(restart));
+
     own.forEach(
         (group, of) ->
             scrubbers.add(care(group, Objects.requireNonNull(ownRows.get(group)), of.log())));

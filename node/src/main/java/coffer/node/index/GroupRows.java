@@ -121,7 +121,7 @@ public final class GroupRows {
       replacements = health.replacements();
       damagesGone = health.damages();
     }
-    return found > damagesGone ? Damage.LASTING : Damage.NONE;
+    return found > damagesGone || rows.hasDamagedFile() ? Damage.LASTING : Damage.NONE;
   }
 
   private synchronized void provedSound(long damagesBefore) {

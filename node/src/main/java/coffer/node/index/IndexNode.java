@@ -135,10 +135,8 @@ public final class IndexNode implements AutoCloseable {
           }
         });
     cluster.ifPresent(others -> others.start(groups, rows, room.restart()));
-    var roomCare =
-        new DiskFullHandler(
-            logs(), cluster.map(ClusterCalls::replica).orElse(""), room, System::nanoTime);
-    this.workers.every(DiskFullHandler.PAUSE, "watch of the index's free space", roomCare::check);
+    DiskFaultHandler.start(
+        logs(), rows, cluster.map(ClusterCalls::replica).orElse(""), room, this.workers);
     this.workers.every(
         BlobCollector.PAUSE,
         "garbage in the index",
@@ -194,6 +192,7 @@ public final class IndexNode implements AutoCloseable {
     var cache = new RowCache(cacheBytes);
     var bound = new BoundRows(binding);
     try {
+      StoppedIndex.requireEntries(dataDirectory, zone);
       var folder = dataDirectory.resolve("index");
       var regionRows = new IndexRows(folder.resolve(REGION), cache, bound.guard(REGION));
       opened.put(REGION, regionRows);

@@ -1,18 +1,25 @@
 package coffer.node.index;
 
 import coffer.kms.ring.KeyRing.Row;
+import coffer.node.index.database.EntryChain;
 import coffer.node.index.database.IndexRows;
 import coffer.node.index.database.RowCache;
 import coffer.node.index.database.StoppedRows;
 import coffer.node.index.log.DamagedLogException;
 import coffer.node.index.log.raft.LogRewrite;
+import coffer.node.index.log.standalone.StoppedLog;
 import coffer.node.index.row.KeyRingCodec;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.node.index.salvage.GroupKeys;
+import coffer.node.index.salvage.GroupRecovery;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ObjLongConsumer;
@@ -37,9 +44,49 @@ public final class StoppedIndex {
     this.key = key;
     bound = new BoundRows(Optional.of(key));
     raft = data.resolve("raft");
+    folders.putAll(folders(data, zone));
+    folders.values().removeIf(folder -> Files.notExists(folder.resolve("CURRENT")));
+  }
+
+  private static Map<String, Path> folders(Path data, String zone) {
+    var folders = new LinkedHashMap<String, Path>();
     folders.put(REGION, data.resolve("index").resolve(REGION));
     folders.put(BucketGroups.ofZone(zone), data.resolve("index").resolve("zone"));
-    folders.values().removeIf(folder -> Files.notExists(folder.resolve("CURRENT")));
+    return folders;
+  }
+
+  /** As {@link StoppedRows#requireEntries}, for all groups of a data folder. */
+  static void requireEntries(Path data, String zone) {
+    requireEntries(data.resolve("raft"), folders(data, zone));
+  }
+
+  private static void requireEntries(Path raft, Map<String, Path> folders) {
+    folders.forEach(
+        (group, folder) -> {
+          try {
+            StoppedRows.requireEntries(folder, new StoppedLog(raft, group).entries().purged());
+          } catch (IOException failed) {
+            throw new UncheckedIOException("cannot open the index in " + folder, failed);
+          }
+        });
+  }
+
+  /** The groups of a stopped standalone node, for {@code coffer recover}. */
+  public static List<GroupRecovery> recoveries(Path data, String zone, BindingKey key) {
+    var bound = new BoundRows(Optional.of(key));
+    var groups = new ArrayList<GroupRecovery>();
+    folders(data, zone)
+        .forEach(
+            (group, folder) ->
+                groups.add(
+                    new GroupRecovery(
+                        folder,
+                        new StoppedLog(data.resolve("raft"), group),
+                        new GroupKeys(
+                            bound.bindings(group).getFirst(),
+                            new EntryChain(bound.entryKey(group)),
+                            key.allBound()))));
+    return groups;
   }
 
   /**
@@ -47,6 +94,7 @@ public final class StoppedIndex {
    * codes, and applies the entries of a standalone node's log, which have codes too.
    */
   public void settle(boolean standalone) throws IOException {
+    requireEntries(raft, folders);
     for (var folder : folders.values()) {
       try (var rows = new StoppedRows(folder)) {
         rows.verify();
@@ -85,6 +133,7 @@ public final class StoppedIndex {
    * @param progress receives the group and the number of its rows that are done
    */
   public void rebind(ObjLongConsumer<String> progress) throws IOException {
+    requireEntries(raft, folders);
     for (var each : folders.entrySet()) {
       var group = each.getKey();
       var bindings = bound.bindings(group);

@@ -4,12 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterAll;
@@ -77,6 +81,28 @@ final class DiskFullHandlerTest {
       room.set(true);
       handler.check();
       handler.check();
+      assertEquals(1, restarts.get());
+    }
+  }
+
+  @Test
+  void nodeRestartsOnceWhenAFailedDiskTakesWritesAgain() throws IOException {
+    try (var cluster = new FakeCluster(SYSTEM, folder, 1)) {
+      var log = cluster.nodes.getFirst();
+      var disk = Files.createDirectory(folder.resolve("disk"));
+      var handler =
+          new DiskFaultHandler(
+              Map.of("region", log), Map.of(), List.of(disk), restarts::incrementAndGet);
+      Runnable checks =
+          () -> IntStream.range(0, 3 * DiskFaultHandler.TRIALS).forEach(_ -> handler.check());
+      checks.run();
+      log.failed(new IOException("Input/output error"));
+      Files.delete(disk);
+      checks.run();
+      assertEquals(0, restarts.get());
+
+      Files.createDirectory(disk);
+      checks.run();
       assertEquals(1, restarts.get());
     }
   }

@@ -104,6 +104,7 @@ public final class FakeCluster implements AutoCloseable {
 
   /** A node. */
   public final class Replica implements ReplicatedLog, FakePeerCalls {
+    private volatile boolean diskFailed;
     public final IndexRows rows;
     public final IndexGroup group;
     public final IndexHandler handler;
@@ -198,6 +199,16 @@ public final class FakeCluster implements AutoCloseable {
       synchronized (FakeCluster.this) {
         return new Leadership(leader == number, term);
       }
+    }
+
+    @Override
+    public boolean stoppedByDisk() {
+      return stopped || diskFailed;
+    }
+
+    @Override
+    public void failed(Throwable cause) {
+      diskFailed = true;
     }
 
     @Override

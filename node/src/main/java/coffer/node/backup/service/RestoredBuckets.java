@@ -7,12 +7,11 @@ import coffer.node.backup.service.NodeCall.OpenBucket;
 import coffer.node.config.NodeSettings;
 import coffer.node.index.IndexNode;
 import coffer.node.index.KeyRestore;
+import coffer.node.index.salvage.LostAndFound;
 import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.placement.Scope;
 import coffer.store.bucket.Bucket;
-import coffer.store.bucket.BucketConfiguration;
 import coffer.store.bucket.BucketNames;
-import coffer.store.bucket.Versioning;
 import coffer.store.event.EventDocuments;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -64,34 +63,13 @@ record RestoredBuckets(IndexNode index) {
         keepsCopies(bucket));
   }
 
-  /**
-   * Creates a bucket under the id that orphaned objects have. Their owner and policy are unknown,
-   * so it is private to the operator's account.
-   */
+  /** Creates a bucket under the id that orphaned objects have, and returns its name. */
   String adopt(NodeCall.AdoptObjects call, NodeSettings settings) throws IOException {
-    var zone =
-        Scope.parse(call.group()) instanceof Scope.Zone(var id)
-            ? Optional.of(id)
-            : Optional.<String>empty();
-    var name =
-        "lost-found-"
-            + call.bucketId().substring(0, 12)
-            + zone.map(id -> "--" + id + "--x-s3").orElse("");
     var bucket =
-        new Bucket(
-            name,
-            BucketNames.kindOf(name),
-            call.bucketId(),
-            settings.account(),
-            settings.region(),
-            zone,
-            zone.map(id -> "AvailabilityZone"),
-            Instant.ofEpochMilli(call.millis()),
-            BucketConfiguration.INITIAL,
-            1);
-    var versioned = zone.isEmpty() ? bucket.withVersioning(Versioning.ENABLED) : bucket;
-    BackupCalls.done(index.index().createBucket(versioned), "the bucket was not created");
-    return name;
+        new LostAndFound(settings.account(), settings.region(), Instant.ofEpochMilli(call.millis()))
+            .bucket(call.group(), call.bucketId());
+    BackupCalls.done(index.index().createBucket(bucket), "the bucket was not created");
+    return bucket.name();
   }
 
   private boolean keepsCopies(Bucket bucket) {

@@ -5,6 +5,9 @@ import coffer.node.cluster.join.ClusterAccess;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.OffsetClock;
+import coffer.node.config.StartException;
+import coffer.node.folder.mirror.Home;
+import coffer.node.folder.mirror.StoppedMirrors;
 import coffer.node.folder.part.StoreParts;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,19 +28,41 @@ public final class Recovery {
   public static void run(NodeSettings settings, Duration patience, Operator operator) {
     var folder = DataFolder.openUnlocked(settings.data());
     new Fence(folder).requireAdmitted();
-    if (!DataFolder.inUse(folder.path()) && recoveredParts(settings, operator)) {
+    boolean running = DataFolder.inUse(folder.path());
+    if (!running && recoveredParts(settings, operator)) {
       return;
     }
     if (folder.place().isEmpty()) {
+      if (running) {
+        throw new StartException(
+            "this standalone node is running. Stop it, so that its log and index can be checked");
+      }
       operator.tell(
-          "coffer: the content of the parts was not read. If a start says that one is damaged,"
-              + " restore a backup, or move that part away and run this again");
-      operator.tell("coffer: this standalone node has all its parts; there is nothing to recover");
+          "coffer: this standalone node has all its parts, and the checksums of its log and index"
+              + " are right; there is nothing to recover");
       return;
     }
     try (var access = ClusterAccess.open(settings, folder)) {
       new QuorumRecovery(access.calls(), folder.peers(), operator, START_MAX)
           .run(folder.nodeId(), patience);
+    }
+  }
+
+  /**
+   * As {@link #run} for a stopped node, after the recovery of its drives and of a damaged index.
+   *
+   * @param configured with the data folder and all drives
+   */
+  public static void ofStopped(NodeSettings configured, Duration patience, Operator operator) {
+    var home = StoppedMirrors.recover(configured, operator::tell, operator::requireConsent);
+    if (home.isEmpty()) {
+      return;
+    }
+    if (DataFolder.openUnlocked(home.get().data()).place().isPresent()
+        || !IndexRecovery.run(configured, operator)) {
+      run(home.get(), patience, operator);
+    } else if (!recoveredParts(Home.find(configured), operator)) {
+      operator.tell("coffer: recovered. Start the node, and run coffer check --deep");
     }
   }
 

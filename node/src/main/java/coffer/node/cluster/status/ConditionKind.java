@@ -24,14 +24,16 @@ public enum ConditionKind {
           + " DIR\" lists the objects."),
   INDEX_DAMAGED(
       Severity.ERROR,
-      "Check the disk. \"coffer check --data DIR\" lists the objects: delete them, or restore the"
-          + " store from a backup."),
+      "Check the disk. Stop a standalone node and run \"coffer recover --data DIR\": see \"A"
+          + " damaged index\" in docs/operate/recovery.md."),
   INDEX_DIVERGED(
       Severity.ERROR,
       "Do not erase these nodes. Choose the side to keep: see \"Diverged replicas\" in"
           + " docs/operate/backup.md."),
   LOG_STOPPED(
-      Severity.ERROR, "Look for a full or failing disk in the node's log, then restart the node."),
+      Severity.ERROR,
+      "Look for a full or failing disk in the node's log. The node restarts itself when the disk"
+          + " takes writes again."),
   DISK_STALLED(
       Severity.ERROR,
       "Check the disk or volume of the data folder, and whether its file system is frozen. The node"

@@ -241,6 +241,11 @@ public final class Home implements AutoCloseable {
     }
   }
 
+  /** Whether another folder is current too. */
+  public boolean hasMirror() {
+    return run.filter(chosen -> !chosen.mirrors().isEmpty()).isPresent();
+  }
+
   /** Whether a start that has failed in this way may succeed from another folder. */
   public boolean isToBlame(RuntimeException failure) {
     if (run.isEmpty()) {

@@ -71,13 +71,15 @@ public final class MirroredGroup {
   }
 
   /**
-   * Reads all tables and blob files, and compares them with their checksums. Blocks.
+   * Reads the manifest, all tables and all blob files, and compares them with their checksums.
+   * Blocks.
    *
    * @throws IOException when one is damaged, or the rows cannot be flushed
    */
   public void verify() throws IOException {
     var checkpoint = newFolder();
     try {
+      rows.verifyManifest();
       checkpoint(checkpoint);
       for (var file : Folders.list(checkpoint)) {
         if (RowFiles.holdsRows(file) && !RowFiles.isIntact(file)) {

@@ -1,5 +1,6 @@
 package coffer.node.index.checkpoint;
 
+import coffer.node.runtime.rocksdb.RowFiles;
 import coffer.store.checksum.Hashes;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -59,7 +60,7 @@ record Offer(long index, String key, List<Offer.File> files) {
 
     /** Whether RocksDB never writes to it again. */
     boolean immutable() {
-      return name.endsWith(".sst") || name.endsWith(".blob");
+      return RowFiles.holdsRows(Path.of(name));
     }
   }
 

@@ -4,6 +4,7 @@ import coffer.kms.durable.DurableFile;
 import coffer.kms.stage.Reason;
 import coffer.node.index.database.FolderSwap;
 import coffer.node.runtime.Folders;
+import coffer.node.runtime.rocksdb.ManifestFile;
 import coffer.node.runtime.rocksdb.RowFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -80,6 +81,11 @@ public record TableCopy(boolean verifiesKept, Step proceed) {
     }
     if (!Files.exists(staged.resolve("CURRENT")) || !files.equals(Folders.list(source))) {
       throw new SourceException(new IOException(source + " is gone, or has lost files"));
+    }
+    if (!ManifestFile.isIntact(staged)) {
+      throw ManifestFile.isIntact(source)
+          ? new IOException("the MANIFEST in " + staged + " differs from what was written")
+          : new SourceException(new IOException("the MANIFEST in " + source + " is damaged"));
     }
     proceed.run();
     FolderSwap.decide(target, staged);

@@ -83,6 +83,11 @@ final class BlobListWriter {
     discarded = builder;
   }
 
+  /** Wakes the builder, whose latest steps were lost with the memtable. */
+  void resumeBuild() {
+    discarded.run();
+  }
+
   /** Reads the summaries, and discards a list that has missed an entry or cannot be read. */
   void load(RocksDB rocks, LogPosition applied) throws RocksDBException {
     index = applied.index();

@@ -1,10 +1,13 @@
 package coffer.node.index.database;
 
 import coffer.kms.mac.AesCmac;
+import coffer.node.index.log.LoggedEntries;
 import coffer.node.index.row.ForgedRowException;
 import coffer.node.index.row.RowKeys;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The authentication chain of a standalone node's log: it proves that this node wrote the entries,
@@ -15,7 +18,7 @@ import java.util.Arrays;
  * row: key 10; value version (1 byte, {@value #VERSION}), index of the entry before (8 bytes), code
  * (16 bytes, AES-CMAC) over these and everything before them.
  */
-final class EntryChain {
+public final class EntryChain {
   private static final byte VERSION = 1;
   private static final int VALUE_BYTES = 1 + Long.BYTES + AesCmac.BYTES;
 
@@ -32,7 +35,7 @@ final class EntryChain {
   /**
    * @param key a secret for the entries of this group alone
    */
-  EntryChain(byte[] key) {
+  public EntryChain(byte[] key) {
     cmac = new AesCmac(key);
   }
 
@@ -62,20 +65,37 @@ final class EntryChain {
    * @throws ForgedRowException also when the proof is missing
    */
   void verify(byte[] entry, long before) {
-    int length = entry.length - PROOF_BYTES;
-    if (length > 0) {
-      var proof = ByteBuffer.wrap(entry, length, PROOF_BYTES).slice();
-      var expected =
-          ByteBuffer.allocate(PROOF_BYTES)
-              .put(HEAD)
-              .put(VERSION)
-              .putLong(before)
-              .put(code(entry, length, before))
-              .flip();
-      if (proof.equals(expected)) {
-        return;
-      }
+    if (!predecessor(entry).equals(OptionalLong.of(before))) {
+      throw ForgedRowException.entry();
     }
-    throw ForgedRowException.entry();
+  }
+
+  /** Verifies each entry that follows the index {@code after}, before a visitor gets it. */
+  LoggedEntries.Visitor verifying(long after, LoggedEntries.Visitor visitor) {
+    var before = new AtomicLong(after);
+    return (at, entry) -> {
+      if (entry.length > 0) {
+        verify(entry, before.getAndSet(at.index()));
+      }
+      visitor.entry(at, entry);
+    };
+  }
+
+  /** The index of the entry with changes that this one follows; empty unless it is authentic. */
+  public OptionalLong predecessor(byte[] entry) {
+    int length = entry.length - PROOF_BYTES;
+    if (length <= 0) {
+      return OptionalLong.empty();
+    }
+    var proof = ByteBuffer.wrap(entry, length, PROOF_BYTES).slice();
+    long before = proof.getLong(HEAD.length + 1);
+    var expected =
+        ByteBuffer.allocate(PROOF_BYTES)
+            .put(HEAD)
+            .put(VERSION)
+            .putLong(before)
+            .put(code(entry, length, before))
+            .flip();
+    return proof.equals(expected) ? OptionalLong.of(before) : OptionalLong.empty();
   }
 }

@@ -1,9 +1,12 @@
 package coffer.node.index.database;
 
 import coffer.node.index.log.LogPosition;
+import coffer.node.index.log.LoggedEntries;
 import coffer.node.index.row.PositionCodec;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import java.io.IOException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
@@ -38,6 +41,23 @@ final class EntryWriter {
 
   AppliedHashes hashes() {
     return hashes;
+  }
+
+  /** Writes the entries that follow one index again, up to and including another. */
+  void replay(RocksDB rocks, LoggedEntries log, long after, long last) throws IOException {
+    var before = new AtomicLong(after);
+    log.forEach(
+        after,
+        last,
+        (at, entry) -> {
+          try {
+            if (entry.length > 0) {
+              write(rocks, before.getAndSet(at.index()), at, RowChanges.decode(entry));
+            }
+          } catch (RocksDBException failed) {
+            throw new IOException("cannot write the index", failed);
+          }
+        });
   }
 
   void write(RocksDB rocks, long before, LogPosition at, RowChanges changes)

@@ -22,6 +22,11 @@ public final class FolderSwap {
     return directory.resolve("transfer");
   }
 
+  /** The subfolder in which a recovery works. Opening the database deletes it. */
+  public static Path salvage(Path directory) {
+    return transfers(directory).resolve("salvage");
+  }
+
   private static Path decided(Path directory) {
     return directory.resolve("replacement");
   }

@@ -5,6 +5,7 @@ import coffer.kms.stage.Reason;
 import coffer.node.index.log.DamagedLogException;
 import coffer.node.index.log.LogApplier;
 import coffer.node.index.log.LogPosition;
+import coffer.node.index.log.LoggedEntries;
 import coffer.node.index.row.CorruptRowException;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.PositionCodec;
@@ -55,6 +56,8 @@ public final class IndexRows implements LogApplier, AutoCloseable {
   private final EntryWriter entries;
   private final RowReads reads;
   private final RowInstallation streams;
+  private final StoppedCompactions compactions;
+  private final VitalRows vitalRows;
 
   private final List<Consumer<RowChanges>> listeners = new CopyOnWriteArrayList<>();
   private final List<Runnable> reloads = new CopyOnWriteArrayList<>();
@@ -62,6 +65,7 @@ public final class IndexRows implements LogApplier, AutoCloseable {
   private volatile LogPosition durable;
   private volatile Optional<EntryChain> chain = Optional.empty();
   private volatile boolean replaying;
+  private volatile LoggedEntries log = LoggedEntries.NONE;
 
   /** Opens the rows with a small cache of their own and without authentication. */
   public IndexRows(Path directory) {
@@ -105,6 +109,8 @@ public final class IndexRows implements LogApplier, AutoCloseable {
     writes = new RowWrites(database, health);
     blobs = new GroupBlobs(database, writes, list, guard, health, this::persist);
     reads = new RowReads(database, cache.turn, configuration, health, guard);
+    compactions = new StoppedCompactions(database, directory, health, new LoggedMemtable());
+    vitalRows = new VitalRows(directory, guard, writes, () -> applied.index());
   }
 
   /** Reads the applied position; closes the database when that fails. */
@@ -114,8 +120,7 @@ public final class IndexRows implements LogApplier, AutoCloseable {
       if (guard.binds() && UnboundRows.allBound(use.rocks(), guard)) {
         guard.refuseUnbound();
       }
-      var position =
-          PositionCodec.decode(guard.value(RowKeys.meta(), use.rocks().get(RowKeys.meta())));
+      var position = storedPosition(use.rocks());
       counters.load(use.rocks(), position);
       list.load(use.rocks(), position);
       return position;
@@ -123,6 +128,28 @@ public final class IndexRows implements LogApplier, AutoCloseable {
       database.close();
       throw unread;
     }
+  }
+
+  private LogPosition storedPosition(RocksDB rocks) throws RocksDBException {
+    return PositionCodec.decode(guard.value(RowKeys.meta(), rocks.get(RowKeys.meta())));
+  }
+
+  @Override
+  public void attach(LoggedEntries files) {
+    log =
+        (after, last, visitor) ->
+            files.forEach(
+                after,
+                last,
+                chain
+                    .filter(_ -> !guard.binds())
+                    .map(known -> known.verifying(after, visitor))
+                    .orElse(visitor));
+  }
+
+  /** The second copy of the rows of keys, identities and buckets. */
+  public VitalRows vitalRows() {
+    return vitalRows;
   }
 
   /** The folder of the database. */
@@ -196,6 +223,7 @@ public final class IndexRows implements LogApplier, AutoCloseable {
   /** Marks the end of the replay: later entries do not come from the disk. */
   public void replayed() {
     replaying = false;
+    vitalRows.start(log);
   }
 
   /** Encodes the log entry for the changes; for callers that propose one at a time. */
@@ -223,23 +251,25 @@ public final class IndexRows implements LogApplier, AutoCloseable {
   /** False when the rows are damaged and about to be replaced. */
   private boolean write(LogPosition at, RowChanges changes) {
     try {
-      return writes.alone(
-          rocks -> {
-            if (health.frozen()) {
-              return false;
-            }
-            if (at.index() > applied.index()) {
-              entries.write(rocks, applied.index(), at, changes);
-              applied = at;
-            }
-            return true;
-          });
+      return compactions.despiteDamage(() -> writes.alone(rocks -> write(rocks, at, changes)));
     } catch (RocksDBException e) {
       if (health.found(e)) {
         return false;
       }
       throw failed("cannot write the index", e);
     }
+  }
+
+  private boolean write(RocksDB rocks, LogPosition at, RowChanges changes) throws RocksDBException {
+    if (health.frozen()) {
+      return false;
+    }
+    if (at.index() > applied.index()) {
+      entries.write(rocks, applied.index(), at, changes);
+      applied = at;
+      vitalRows.applied(changes);
+    }
+    return true;
   }
 
   /**
@@ -257,6 +287,7 @@ public final class IndexRows implements LogApplier, AutoCloseable {
         rocks -> UnboundRows.bindNext(rocks, write, guard))) {
       return true;
     }
+    vitalRows.invalidate();
     persist();
     guard.refuseUnbound();
     return false;
@@ -265,9 +296,10 @@ public final class IndexRows implements LogApplier, AutoCloseable {
   /** Synchronized, so that an earlier flush does not reset the position of a later one. */
   @Override
   public synchronized LogPosition persist() {
-    try (var use = database.use()) {
+    try {
       var flushed = applied;
-      use.database().flush();
+      despiteDamage(RowDatabase::flush);
+      vitalRows.flush();
       durable = flushed;
       return flushed;
     } catch (RocksDBException e) {
@@ -283,10 +315,52 @@ public final class IndexRows implements LogApplier, AutoCloseable {
    * it. The caller deletes it.
    */
   public void checkpoint(Path folder) throws IOException {
-    try (var use = database.use()) {
-      use.database().checkpoint(folder);
+    try {
+      despiteDamage(open -> open.checkpoint(folder));
     } catch (RocksDBException e) {
       throw new IOException("cannot save the index in " + folder + ": " + Reason.of(e), e);
+    }
+  }
+
+  private interface Operation {
+    void on(RowDatabase database) throws RocksDBException;
+  }
+
+  private void despiteDamage(Operation operation) throws RocksDBException {
+    compactions.despiteDamage(
+        () -> {
+          try (var use = database.use()) {
+            operation.on(use.database());
+            return true;
+          }
+        });
+  }
+
+  /** Why the rows take no more writes and are not about to be replaced, if so. Blocks briefly. */
+  public Optional<Exception> writeFailure() {
+    try {
+      if (!health.damaged()) {
+        compactions.check();
+      }
+      return Optional.empty();
+    } catch (RocksDBException e) {
+      return health.damaged() ? Optional.empty() : Optional.of(e);
+    }
+  }
+
+  /** Whether a file is known to be damaged, even if every row can be read. Never blocks. */
+  public boolean hasDamagedFile() {
+    return !database.isCompacting() || health.hasDamagedFile();
+  }
+
+  /** Reads the list of the database's files, and reports it if it is damaged. Blocks. */
+  public void verifyManifest() throws IOException {
+    try (var use = database.use()) {
+      use.database().verifyManifest();
+      health.foundIntact(directory);
+    } catch (RocksDBException e) {
+      health.foundIn(directory, e);
+      throw new IOException(Reason.of(e), e);
     }
   }
 
@@ -402,6 +476,33 @@ public final class IndexRows implements LogApplier, AutoCloseable {
     database.close();
     ownCache.ifPresent(RowCache::close);
     write.close();
+  }
+
+  private final class LoggedMemtable implements StoppedCompactions.Memtable {
+    @Override
+    public void requireLogged() throws IOException {
+      log.forEach(durable.index(), applied.index(), (_, _) -> {});
+    }
+
+    @Override
+    public void refill(RocksDB rocks) throws IOException, RocksDBException {
+      var flushed = flushedPosition(rocks);
+      counters.load(rocks, flushed);
+      list.load(rocks, flushed);
+      entries.replay(rocks, log, flushed.index(), applied.index());
+      configuration.changing();
+      configuration.changed(rocks.getLatestSequenceNumber());
+      list.resumeBuild();
+    }
+
+    /** RocksDB may have flushed more by itself, but applying an entry twice does no harm. */
+    private LogPosition flushedPosition(RocksDB rocks) {
+      try {
+        return storedPosition(rocks);
+      } catch (RocksDBException damaged) {
+        return durable;
+      }
+    }
   }
 
   private static UncheckedIOException failed(String message, RocksDBException cause) {

@@ -3,6 +3,7 @@ package coffer.node.index.database;
 import coffer.node.runtime.machine.Machine;
 import coffer.node.runtime.rocksdb.BlobCollector;
 import coffer.node.runtime.rocksdb.BlobFile;
+import coffer.node.runtime.rocksdb.ManifestFile;
 import coffer.node.runtime.rocksdb.RowFiles;
 import coffer.node.runtime.rocksdb.RowOptions;
 import java.io.IOException;
@@ -10,13 +11,17 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Cache;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.FlushOptions;
+import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.WriteBatch;
+import org.rocksdb.WriteOptions;
 
 /**
  * An open RocksDB with the native objects that it needs. Using it after {@link #close} would crash
@@ -27,6 +32,7 @@ final class RowDatabase implements AutoCloseable {
   private final Path directory;
   private final RowOptions options;
   final BlobCollector collector;
+  private volatile boolean compacting;
   private final CompactRangeOptions compaction =
       new CompactRangeOptions()
           .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForce)
@@ -38,6 +44,7 @@ final class RowDatabase implements AutoCloseable {
   }
 
   private RowDatabase(RocksDB rocks, Path directory, RowOptions options) {
+    compacting = !options.options().disableAutoCompactions();
     this.rocks = rocks;
     this.directory = directory;
     this.options = options;
@@ -46,7 +53,15 @@ final class RowDatabase implements AutoCloseable {
 
   /** Opens the database in the folder, and creates it if there is none. */
   static RowDatabase open(Path directory, Cache cache) throws RocksDBException {
+    return open(directory, cache, true);
+  }
+
+  static RowDatabase open(Path directory, Cache cache, boolean compacting) throws RocksDBException {
+    if (exists(directory)) {
+      ManifestFile.verify(directory, 0);
+    }
     var options = new RowOptions(cache, Machine.here());
+    options.options().setDisableAutoCompactions(!compacting);
     RowDatabase database;
     try {
       database =
@@ -57,7 +72,7 @@ final class RowDatabase implements AutoCloseable {
       throw failed;
     }
     try {
-      database.requireBlobFiles();
+      database.requireFiles();
     } catch (RocksDBException damaged) {
       database.close();
       throw damaged;
@@ -65,11 +80,47 @@ final class RowDatabase implements AutoCloseable {
     return database;
   }
 
+  /** RocksDB would take a folder that has lost its file CURRENT for a new one. */
+  static boolean exists(Path directory) {
+    var names = directory.toFile().list();
+    return names != null
+        && Stream.of(names)
+            .anyMatch(name -> name.equals("CURRENT") || RowFiles.holdsRows(Path.of(name)));
+  }
+
+  /** Throws the error of a flush or compaction after which RocksDB refuses all writes, if any. */
+  void requireWritable() throws RocksDBException {
+    try (var write = new WriteOptions().setDisableWAL(true);
+        var nothing = new WriteBatch()) {
+      rocks.write(write, nothing);
+    }
+  }
+
+  boolean isCompacting() {
+    return compacting;
+  }
+
+  /** This also makes RocksDB write a new file OPTIONS. */
+  void setCompacting(boolean on) throws RocksDBException {
+    rocks.setOptions(MutableColumnFamilyOptions.builder().setDisableAutoCompactions(!on).build());
+    compacting = on;
+  }
+
+  /** RocksDB reads its manifest only when it opens, and copies it into checkpoints unchecked. */
+  void verifyManifest() throws RocksDBException {
+    var live = rocks.getLiveFiles(false);
+    try {
+      ManifestFile.verify(directory, live.manifestFileSize);
+    } catch (RocksDBException damagedOrReplaced) {
+      ManifestFile.verify(directory, rocks.getLiveFiles(false).manifestFileSize);
+    }
+  }
+
   /** RocksDB refuses to open without one of its tables, but not without a blob file. */
-  private void requireBlobFiles() throws RocksDBException {
+  void requireFiles() throws RocksDBException {
     for (var file : liveFiles()) {
       // A compaction may have dropped it meanwhile.
-      if (BlobFile.is(file) && Files.notExists(file) && liveFiles().contains(file)) {
+      if (Files.notExists(file) && liveFiles().contains(file)) {
         throw RowFiles.damage(file + " is missing");
       }
     }
@@ -87,7 +138,7 @@ final class RowDatabase implements AutoCloseable {
   private List<Path> liveFiles() throws RocksDBException {
     return rocks.getLiveFiles(false).files.stream()
         .map(name -> Path.of(directory.toString(), name))
-        .filter(file -> BlobFile.is(file) || file.toString().endsWith(".sst"))
+        .filter(RowFiles::holdsRows)
         .toList();
   }
 
@@ -123,6 +174,9 @@ final class RowDatabase implements AutoCloseable {
 
   /** Rewrites the tables of a range without their deleted and replaced rows; null is no bound. */
   void compact(byte @Nullable [] from, byte @Nullable [] to) throws RocksDBException {
+    if (!compacting) {
+      throw RowFiles.damage("a compaction in " + directory + " has met damage");
+    }
     flush();
     rocks.compactRange(rocks.getDefaultColumnFamily(), from, to, compaction);
   }
@@ -148,7 +202,16 @@ final class RowDatabase implements AutoCloseable {
   void checkpoint(Path folder) throws RocksDBException {
     flush();
     try (var checkpoint = Checkpoint.create(rocks)) {
-      checkpoint.createCheckpoint(folder.toString());
+      try {
+        checkpoint.createCheckpoint(folder.toString());
+      } catch (RocksDBException failed) {
+        if (!String.valueOf(failed.getMessage()).contains("OPTIONS-")) {
+          throw failed;
+        }
+        // Only checkpoints read this file, and it can be written again from memory.
+        setCompacting(compacting);
+        checkpoint.createCheckpoint(folder.toString());
+      }
     }
   }
 

@@ -1,5 +1,10 @@
 package coffer.node.index.database;
 
+import coffer.node.runtime.rocksdb.RowFiles;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
@@ -11,6 +16,7 @@ import java.util.function.Predicate;
 public final class RowHealth {
   private final AtomicLong damages = new AtomicLong();
   private final AtomicLong replacements = new AtomicLong();
+  private final Set<Path> damagedFiles = ConcurrentHashMap.newKeySet();
   private Predicate<Throwable> repair = failure -> false;
   private boolean damaged;
   private boolean stopping;
@@ -55,6 +61,27 @@ public final class RowHealth {
     return damaged;
   }
 
+  /** As {@link #found}; the file counts as damaged until it is found intact, or is replaced. */
+  void foundIn(Path file, Throwable failure) {
+    if (RowDamage.in(failure)) {
+      damagedFiles.add(file);
+      found(failure);
+    }
+  }
+
+  void foundIntact(Path file) {
+    damagedFiles.remove(file);
+  }
+
+  /** Forgets the tables and blob files that the database no longer uses. */
+  void retainFiles(List<Path> live) {
+    damagedFiles.removeIf(file -> RowFiles.holdsRows(file) && !live.contains(file));
+  }
+
+  boolean hasDamagedFile() {
+    return !damagedFiles.isEmpty();
+  }
+
   /** Whether the rows are damaged and about to be replaced. */
   public synchronized boolean damaged() {
     return damaged;
@@ -74,6 +101,7 @@ public final class RowHealth {
 
   synchronized void whole() {
     frozen = false;
+    damagedFiles.clear();
     if (damaged) {
       damaged = false;
       replacements.incrementAndGet();

@@ -48,9 +48,10 @@ final class RowInstallation {
     return FolderSwap.transfers(directory).resolve("streamed");
   }
 
-  /** Deletes what a crash has left of a snapshot on its way. */
+  /** Deletes what a crash has left of a snapshot on its way, or of a recovery. */
   static void dropLeftovers(Path directory) throws IOException {
     Folders.delete(staged(directory));
+    Folders.delete(FolderSwap.salvage(directory));
     Folders.delete(directory.resolve(SPOOL));
   }
 

@@ -9,6 +9,7 @@ import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
 import coffer.node.runtime.pace.PaceLimits;
 import coffer.node.runtime.pace.Pacing;
+import coffer.node.runtime.rocksdb.RowFiles;
 import coffer.node.runtime.scrub.Scrubber;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
@@ -93,6 +94,9 @@ public final class RowScrubber implements AutoCloseable {
   /** Starts scrubbing and waiting for damage; call once. */
   public void start() {
     rows.health().onDamage(this::repairs);
+    if (rows.hasDamagedFile()) {
+      rows.health().found(RowFiles.damage("a compaction has met damage during the start"));
+    }
     var setup = new Scrubber.Setup("rows", Optional.empty(), FIRST, scrubPause);
     var pacing = new Pacing(PaceLimits.USUAL);
     scrub =

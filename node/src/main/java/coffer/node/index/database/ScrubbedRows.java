@@ -3,6 +3,7 @@ package coffer.node.index.database;
 import coffer.node.runtime.pace.Throttle;
 import coffer.node.runtime.rocksdb.RowFiles;
 import coffer.node.runtime.scrub.Scrubbed;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Comparator;
@@ -43,6 +44,9 @@ public record ScrubbedRows(IndexRows rows, Function<byte[], GroupBlobs.Audited> 
   @Override
   public List<Item> next(Optional<String> after) {
     var name = after.orElse("");
+    if (name.isEmpty()) {
+      beginPass();
+    }
     if (name.equals(END)) {
       return List.of();
     }
@@ -57,6 +61,16 @@ public record ScrubbedRows(IndexRows rows, Function<byte[], GroupBlobs.Audited> 
             .limit(TABLES)
             .toList();
     return tables.isEmpty() ? audited(new byte[0]) : tables;
+  }
+
+  private void beginPass() {
+    rows.health().retainFiles(rows.tableFiles());
+    rows.vitalRows().scrub();
+    try {
+      rows.verifyManifest();
+    } catch (IOException reported) {
+      // The health of the rows has it, and the tables are still worth reading.
+    }
   }
 
   /** Only reading the rows tells where they end, so their item has just to pay. */
@@ -95,10 +109,11 @@ public record ScrubbedRows(IndexRows rows, Function<byte[], GroupBlobs.Audited> 
       throttle.take(bytes());
       try {
         RowFiles.verify(file);
+        rows.health().foundIntact(file);
       } catch (RocksDBException failed) {
         // A compaction may have dropped it meanwhile.
         if (rows.tableFiles().contains(file)) {
-          rows.health().found(failed);
+          rows.health().foundIn(file, failed);
         }
       }
     }

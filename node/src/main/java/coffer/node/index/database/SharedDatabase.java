@@ -122,11 +122,26 @@ final class SharedDatabase implements AutoCloseable {
    */
   void replaceBy(Path staged, Runnable leftClosed) throws IOException, RocksDBException {
     FolderSwap.decide(directory, staged);
+    reopen(true, leftClosed);
+  }
+
+  /** Whether the calling thread has shared use, and so would wait for exclusive use for ever. */
+  boolean isUsedByCaller() {
+    return lock.getReadHoldCount() > 0;
+  }
+
+  /** Whether compactions are on. Never blocks. */
+  boolean isCompacting() {
+    return database.isCompacting();
+  }
+
+  /** Closes the database and opens its files again; needs exclusive use. */
+  void reopen(boolean compacting, Runnable leftClosed) throws IOException, RocksDBException {
     closed = true;
     try {
       database.close();
       FolderSwap.finish(directory);
-      database = RowDatabase.open(directory, cache);
+      database = RowDatabase.open(directory, cache, compacting);
       closed = false;
     } finally {
       if (closed) {

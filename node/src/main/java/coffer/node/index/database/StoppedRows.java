@@ -2,10 +2,13 @@ package coffer.node.index.database;
 
 import coffer.kms.stage.Reason;
 import coffer.node.index.log.DamagedLogException;
+import coffer.node.index.log.LogPosition;
 import coffer.node.index.row.CorruptRowException;
+import coffer.node.index.row.PositionCodec;
 import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowKeys;
 import coffer.node.runtime.Folders;
+import coffer.node.runtime.rocksdb.ManifestFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -43,6 +46,41 @@ public final class StoppedRows implements AutoCloseable {
     }
   }
 
+  /**
+   * The position of a closed database, without changing its tables or manifest.
+   *
+   * @throws DamagedLogException when it cannot be read
+   */
+  public static LogPosition position(Path directory) throws IOException {
+    FolderSwap.finish(directory);
+    if (!RowDatabase.exists(directory)) {
+      return LogPosition.NONE;
+    }
+    try {
+      ManifestFile.verify(directory, 0);
+      try (var rows = new SavedRows(directory)) {
+        return PositionCodec.decode(rows.get(RowKeys.meta()).map(RowBinding::unchecked));
+      }
+    } catch (IOException | RocksDBException | CorruptRowException e) {
+      throw failed(directory, e instanceof IOException && e.getCause() != null ? e.getCause() : e);
+    }
+  }
+
+  /**
+   * Call before a database is opened for writing. RocksDB takes a manifest that has lost its end
+   * for one that a crash has torn, and deletes the tables that it no longer names. That is harmless
+   * only if the log still has their entries.
+   *
+   * @param purged the index of the last entry that the log has dropped
+   */
+  public static void requireEntries(Path directory, long purged) throws IOException {
+    if (purged > 0 && position(directory).index() < purged) {
+      throw new DamagedLogException(
+          "the index in %s ends before entry %d, and the log begins after that"
+              .formatted(directory, purged));
+    }
+  }
+
   /** Reads all tables and blob files, and compares them with their checksums. */
   public void verify() throws IOException {
     try {
@@ -59,6 +97,7 @@ public final class StoppedRows implements AutoCloseable {
    * @param progress receives the number of rows seen so far, now and then and at the end
    */
   public void rebind(RowBinding from, RowBinding to, LongConsumer progress) throws IOException {
+    new VitalRowFile(directory).delete();
     long seen = 0;
     var next = new byte[0];
     try (var reading = new ReadOptions().setFillCache(false)) {
@@ -104,6 +143,7 @@ public final class StoppedRows implements AutoCloseable {
    */
   public void replace(byte kind, RowBinding binding, BinaryOperator<byte[]> change)
       throws IOException {
+    new VitalRowFile(directory).delete();
     var prefix = RowKeys.kind(kind);
     try {
       try (var cursor = database.rocks.newIterator()) {
@@ -127,12 +167,15 @@ public final class StoppedRows implements AutoCloseable {
   }
 
   private IOException failed(Exception cause) {
+    return failed(directory, cause);
+  }
+
+  private static IOException failed(Path directory, Throwable cause) {
     if (RowDamage.in(cause)) {
       throw new DamagedLogException(
           "the index in " + directory + " is damaged: " + Reason.of(cause));
     }
-    return new IOException(
-        "cannot rewrite the index in " + directory + ": " + Reason.of(cause), cause);
+    return new IOException("cannot use the index in " + directory + ": " + Reason.of(cause), cause);
   }
 
   @Override

@@ -3,6 +3,7 @@ package coffer.node.index.database;
 import coffer.kms.durable.DurableFile;
 import coffer.kms.stage.Reason;
 import coffer.node.index.row.RowKeys;
+import coffer.node.runtime.DamagedFile;
 import coffer.node.runtime.Folders;
 import coffer.node.runtime.Waiter;
 import coffer.node.runtime.rocksdb.BlobFile;
@@ -28,6 +29,7 @@ import org.rocksdb.RocksDBException;
  */
 public final class TableErasure {
   private static final String MARK = "erased";
+  private static final int MARK_BYTES_MAX = 64;
   private static final Pattern MARK_TEXT = Pattern.compile("(\\d{1,18}) (\\d{1,18})");
 
   /** RocksDB splits a larger compaction, and frees the input of each part before the next. */
@@ -60,13 +62,15 @@ public final class TableErasure {
   public Mark mark() throws IOException {
     var file = directory.resolve(MARK);
     var numbers =
-        MARK_TEXT.matcher(
-            whileOpen(
-                () ->
-                    Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : ""));
+        MARK_TEXT.matcher(whileOpen(() -> Files.exists(file) ? text(new DamagedFile(file)) : ""));
     return numbers.matches()
         ? new Mark(Long.parseLong(numbers.group(1)), Long.parseLong(numbers.group(2)))
         : new Mark(0, 0);
+  }
+
+  private static String text(DamagedFile file) throws IOException {
+    return new String(
+        file.read(0, (int) Math.min(file.size(), MARK_BYTES_MAX)), StandardCharsets.ISO_8859_1);
   }
 
   /** Records durably that the erasure is complete. */

@@ -128,6 +128,7 @@ public final class Eraser implements AutoCloseable {
       } else {
         continue;
       }
+      group.rows().vitalRows().erase();
       group.eraseLog(this::await);
       erased.add(tables);
     }

@@ -8,7 +8,18 @@ package coffer.node.index.log;
 public final class DamagedLogException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
+  private final String damage;
+
   public DamagedLogException(String message) {
-    super(message + ". Acknowledged changes would be missing: restore the data folder from a copy");
+    super(
+        message
+            + ". Acknowledged changes may be missing: restore a backup, or run coffer recover to"
+            + " see what can be saved");
+    damage = message;
+  }
+
+  /** What is damaged, without the advice. */
+  public String damage() {
+    return damage;
   }
 }

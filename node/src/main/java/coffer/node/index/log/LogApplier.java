@@ -12,6 +12,9 @@ public interface LogApplier {
   /** The last entry whose effect survives a crash. */
   LogPosition durable();
 
+  /** Called before the first entry, so that the state machine can read earlier entries again. */
+  default void attach(LoggedEntries log) {}
+
   /** The last entry applied. */
   LogPosition applied();
 

@@ -71,6 +71,12 @@ public interface ReplicatedLog {
   /** Whether the log stopped because the disk was full. */
   boolean stoppedByFullDisk();
 
+  /** Whether the log stopped because the disk was full, or failed a write. */
+  boolean stoppedByDisk();
+
+  /** Stops the log for good, because it or its state machine cannot be written. */
+  void failed(Throwable cause);
+
   /**
    * Number of entries that this replica knows to be committed and has not applied yet. None on a
    * standalone node, which applies each entry before it acknowledges it.

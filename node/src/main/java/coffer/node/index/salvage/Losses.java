@@ -12,14 +12,16 @@ import java.util.function.Predicate;
 /** Tells the operator what a salvage has lost, by the names of buckets and objects. */
 final class Losses {
   /** The other kinds of row are derived from these, or matter only for a short time. */
-  private static final List<Byte> REPORTED_KINDS =
+  static final List<Byte> RESTORED_KINDS =
       List.of(RowKeys.BUCKET, RowKeys.OBJECT, RowKeys.UPLOAD, RowKeys.KEY_RING, RowKeys.VERSION);
 
   private final Map<String, String> bucketNames = new HashMap<>();
   private final Consumer<String> report;
+  private final List<Byte> reportedKinds;
   private long count;
 
-  Losses(Consumer<String> report) {
+  Losses(Consumer<String> report, List<Byte> reportedKinds) {
+    this.reportedKinds = reportedKinds;
     this.report = report;
   }
 
@@ -32,7 +34,7 @@ final class Losses {
   }
 
   void ofRow(String what, byte[] key) {
-    if (REPORTED_KINDS.contains(key[0])) {
+    if (reportedKinds.contains(key[0])) {
       add(what + ": " + name(key));
     }
   }
@@ -40,7 +42,7 @@ final class Losses {
   void ofRange(byte[] from, byte[] to) {
     Predicate<Byte> covered =
         kind -> (from.length == 0 || from[0] <= kind) && kind <= Byte.toUnsignedInt(to[0]);
-    if (REPORTED_KINDS.stream().anyMatch(covered)) {
+    if (reportedKinds.stream().anyMatch(covered)) {
       add(
           "rows may be lost between %s and %s%s"
               .formatted(
@@ -48,13 +50,13 @@ final class Losses {
                       ? "the start of the index"
                       : name(from),
                   to[0] < 0 ? "the end of the index" : name(to),
-                  covered.test(RowKeys.KEY_RING)
+                  reportedKinds.contains(RowKeys.KEY_RING) && covered.test(RowKeys.KEY_RING)
                       ? "; review users, policies and KMS keys before clients connect"
                       : ""));
     }
   }
 
-  private void add(String sentence) {
+  void add(String sentence) {
     count++;
     report.accept(TerminalText.escaped(sentence));
   }

@@ -1,6 +1,5 @@
 package coffer.node.index.salvage;
 
-import coffer.kms.stage.Reason;
 import coffer.node.index.row.BucketCodec;
 import coffer.node.index.row.ObjectRow;
 import coffer.node.index.row.RowBinding;
@@ -19,19 +18,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import org.rocksdb.FlushOptions;
-import org.rocksdb.Options;
-import org.rocksdb.RocksDB;
-import org.rocksdb.RocksDBException;
-import org.rocksdb.WriteOptions;
+import java.util.function.Predicate;
 
 /** Copies the intact rows of a damaged checkpoint into a new database. It needs no root key. */
 public final class Salvage implements DamagedDatabase.Visitor {
   /** Objects cannot be read without these rows, so an earlier state is better than none. */
   private static final List<String> KEY_ROWS = List.of("store-key", "key/", "key-v2/");
 
-  private final RocksDB rows;
-  private final WriteOptions writing;
+  private final NewRows rows;
+  private final Predicate<byte[]> settled;
   private final Losses losses;
   private final ScratchTable usedGroups;
   private final Set<String> bucketIds = new HashSet<>();
@@ -45,16 +40,16 @@ public final class Salvage implements DamagedDatabase.Visitor {
     public static final Result NO_LOSS = new Result(0, Set.of());
   }
 
-  @FunctionalInterface
-  private interface RowStep {
-    void apply(byte[] key, byte[] stored) throws RocksDBException;
-  }
-
-  private Salvage(RocksDB rows, WriteOptions writing, Scratch scratch, Consumer<String> report) {
+  /**
+   * @param settled the keys whose state {@code rows} has already, from a better source
+   */
+  Salvage(NewRows rows, Predicate<byte[]> settled, Scratch scratch, Losses losses)
+      throws IOException {
     this.rows = rows;
-    this.writing = writing;
-    losses = new Losses(report);
+    this.settled = settled;
+    this.losses = losses;
     usedGroups = scratch.table();
+    rows.forEach(RowKeys.kind(RowKeys.BUCKET), (key, stored) -> addBucket(key, stored, true));
   }
 
   /**
@@ -67,22 +62,26 @@ public final class Salvage implements DamagedDatabase.Visitor {
   public static Result run(Path damaged, Path target, Scratch scratch, Consumer<String> report)
       throws IOException {
     try (var source = new DamagedDatabase(damaged);
-        var options = new Options().setCreateIfMissing(true).setMaxOpenFiles(64);
-        var writing = new WriteOptions().setDisableWAL(true);
-        var flush = new FlushOptions().setWaitForFlush(true);
-        var rows = RocksDB.open(options, target.toString())) {
-      var salvage = new Salvage(rows, writing, scratch, report);
-      source.read(salvage);
-      salvage.removeIncompleteObjects();
-      rows.flush(flush);
-      return new Result(salvage.losses.count(), salvage.lostBucketIds);
-    } catch (RocksDBException failed) {
-      throw notWritten(failed);
+        var rows = new NewRows(target)) {
+      var result =
+          new Salvage(rows, _ -> false, scratch, new Losses(report, Losses.RESTORED_KINDS))
+              .from(source);
+      rows.flush();
+      return result;
     }
+  }
+
+  Result from(DamagedDatabase source) throws IOException {
+    source.read(this);
+    removeIncompleteObjects();
+    return new Result(losses.count(), lostBucketIds);
   }
 
   @Override
   public void row(byte[] key, byte[] stored, boolean doubtful) throws IOException {
+    if (settled.test(key)) {
+      return;
+    }
     boolean kept = !doubtful || !grantsAccess(key);
     if (doubtful) {
       losses.ofRow(
@@ -90,18 +89,18 @@ public final class Salvage implements DamagedDatabase.Visitor {
           key);
     }
     if (key[0] == RowKeys.BUCKET) {
-      var bucket = BucketCodec.decode(RowKeys.nameIn(key), RowBinding.unchecked(stored));
-      losses.addBucket(bucket.id(), bucket.name());
-      if (kept) {
-        bucketIds.add(bucket.id());
-      }
+      addBucket(key, stored, kept);
     }
-    try {
-      if (kept) {
-        rows.put(writing, key, stored);
-      }
-    } catch (RocksDBException failed) {
-      throw notWritten(failed);
+    if (kept) {
+      rows.put(key, stored);
+    }
+  }
+
+  private void addBucket(byte[] key, byte[] stored, boolean kept) {
+    var id = BucketCodec.id(RowBinding.unchecked(stored));
+    losses.addBucket(id, RowKeys.nameIn(key));
+    if (kept) {
+      bucketIds.add(id);
     }
   }
 
@@ -113,7 +112,9 @@ public final class Salvage implements DamagedDatabase.Visitor {
 
   @Override
   public void lostValue(byte[] key) {
-    losses.ofRow("left out, its row is damaged", key);
+    if (!settled.test(key)) {
+      losses.ofRow("left out, its row is damaged", key);
+    }
   }
 
   @Override
@@ -122,13 +123,13 @@ public final class Salvage implements DamagedDatabase.Visitor {
   }
 
   /** Removes the objects that lack an extent, and then the extents that belong to nothing. */
-  private void removeIncompleteObjects() throws RocksDBException {
-    forEach(
+  private void removeIncompleteObjects() throws IOException {
+    rows.forEach(
         RowKeys.kind(RowKeys.OBJECT),
         (key, stored) ->
             keepIfComplete(
                 key, ObjectRow.decode(RowName.of(key).name(), RowBinding.unchecked(stored))));
-    forEach(
+    rows.forEach(
         RowKeys.kind(RowKeys.VERSION),
         (key, stored) -> {
           var object =
@@ -137,31 +138,31 @@ public final class Salvage implements DamagedDatabase.Visitor {
             keepIfComplete(key, object.get());
           }
         });
-    forEach(
+    rows.forEach(
         RowKeys.kind(RowKeys.UPLOAD),
         (key, stored) -> {
           var upload = RowKeys.uploadName(key);
           var name = new String(upload.key(), StandardCharsets.UTF_8);
           use(RowName.of(key).bucketId(), RowKeys.uploadGroup(name, upload.uploadId()));
         });
-    forEach(
+    rows.forEach(
         RowKeys.kind(RowKeys.EXTENT),
         (key, stored) -> {
           if (!usedGroups.contains(Arrays.copyOf(key, key.length - Integer.BYTES))) {
-            rows.delete(writing, key);
+            rows.delete(key);
           }
         });
   }
 
-  private void keepIfComplete(byte[] key, ObjectRow object) throws RocksDBException {
+  private void keepIfComplete(byte[] key, ObjectRow object) throws IOException {
     var bucketId = RowName.of(key).bucketId();
     var extents = RowKeys.extents(bucketId, object.group());
     // A renamed object can return under its old name, and two objects must never share extents.
     boolean shared = object.extents() > 0 && usedGroups.contains(extents);
-    if (!shared && forEach(extents, (extent, stored) -> {}) == object.extents()) {
+    if (!shared && rows.forEach(extents, (extent, stored) -> {}) == object.extents()) {
       use(bucketId, object.group());
     } else {
-      rows.delete(writing, key);
+      rows.delete(key);
       losses.ofRow(
           shared
               ? "left out, it is kept under another name or version"
@@ -175,24 +176,5 @@ public final class Salvage implements DamagedDatabase.Visitor {
     if (!bucketIds.contains(bucketId)) {
       lostBucketIds.add(bucketId);
     }
-  }
-
-  /** Returns the number of rows with the prefix. */
-  private long forEach(byte[] prefix, RowStep step) throws RocksDBException {
-    long count = 0;
-    try (var cursor = rows.newIterator()) {
-      for (cursor.seek(prefix);
-          cursor.isValid() && RowKeys.startsWith(cursor.key(), prefix);
-          cursor.next()) {
-        step.apply(cursor.key(), cursor.value());
-        count++;
-      }
-      cursor.status();
-    }
-    return count;
-  }
-
-  private static IOException notWritten(RocksDBException cause) {
-    return new IOException("cannot write the salvaged index: " + Reason.of(cause), cause);
   }
 }

@@ -103,6 +103,16 @@ public final class DamagedDatabase implements AutoCloseable {
     }
   }
 
+  /** The tables that the manifest names, present or not; empty if it cannot be read. */
+  public Set<Path> listedTables() {
+    return Set.copyOf(manifest.keySet());
+  }
+
+  /** The value of a key, if the manifest matches the folder and no damage is in the way. */
+  public Optional<byte[]> certainValue(byte[] key) {
+    return Optional.ofNullable(lookUp(key, null));
+  }
+
   private @Nullable RocksDB open() {
     try {
       var opened = RocksDB.openReadOnly(options, folder.toString());

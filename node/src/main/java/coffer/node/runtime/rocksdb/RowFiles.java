@@ -46,11 +46,15 @@ public final class RowFiles {
       if (!BlobFile.isWhole(file)) {
         throw damage(file + " has a wrong checksum or length");
       }
-    } catch (NoSuchFileException missing) {
-      throw damage(file + " is missing");
     } catch (IOException failed) {
-      throw failure(Status.Code.IOError, file + " cannot be read: " + Reason.of(failed));
+      throw unreadable(file.toString(), failed);
     }
+  }
+
+  static RocksDBException unreadable(String file, IOException cause) {
+    return cause instanceof NoSuchFileException
+        ? damage(file + " is missing")
+        : failure(Status.Code.IOError, file + " cannot be read: " + Reason.of(cause));
   }
 
   /** A failure like RocksDB's own for a wrong checksum. */

@@ -104,9 +104,14 @@ public final class QuarantineFile {
     out.putLong(entry.since().toEpochMilli()).putLong(entry.time().toMillis());
   }
 
+  /** Makes a stopped node keep all unreferenced blobs, until an operator resumes its sweep. */
+  public static void hold(Path folder) throws IOException {
+    write(folder, QuarantineList.HELD);
+  }
+
   /** Replaces the file atomically and durably. */
   static void write(Path folder, QuarantineList list) throws IOException {
-    if (list.count() == 0) {
+    if (list.count() == 0 && list.pausedAmong().isEmpty()) {
       delete(folder);
       return;
     }

@@ -38,6 +38,12 @@ public record QuarantineList(
       new QuarantineList(Map.of(), Map.of(), Duration.ZERO, 0, 0, OptionalLong.empty());
 
   /**
+   * The list after rows were lost: any unreferenced blob that the next review finds is too many.
+   */
+  static final QuarantineList HELD =
+      new QuarantineList(Map.of(), Map.of(), Duration.ZERO, 0, 0, OptionalLong.of(0));
+
+  /**
    * The beginning of a blob's quarantine.
    *
    * @param since as a date, for people
@@ -55,7 +61,7 @@ public record QuarantineList(
 
   /** Whether nothing is deleted, since too many blobs are unreferenced. */
   public boolean paused() {
-    return pausedAmong.isPresent();
+    return pausedAmong.isPresent() && count > 0;
   }
 
   /** How much of its quarantine a blob has behind it. */
@@ -93,13 +99,14 @@ public record QuarantineList(
     }
     long stillAccepted = Math.clamp(accepted - left, 0, review.count);
     long among = Math.min(blobs, pausedAmong.orElse(blobs));
+    boolean held = pausedAmong.equals(HELD.pausedAmong) && review.count > 0;
     return new QuarantineList(
         listed,
         grouped,
         time,
         review.count,
         stillAccepted,
-        isImplausible(review.count - stillAccepted, among - stillAccepted)
+        held || isImplausible(review.count - stillAccepted, among - stillAccepted)
             ? OptionalLong.of(among)
             : OptionalLong.empty());
   }

@@ -2,6 +2,7 @@ package coffer.node.index.checkpoint;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.index.database.IndexRows;
@@ -71,6 +72,18 @@ final class TableCopyTest {
     assertFalse(RowFiles.isIntact(table));
     new TableCopy(true, () -> {}).run(checkpoint(2), mirror());
     assertTrue(RowFiles.isIntact(table));
+  }
+
+  @Test
+  void damagedManifestIsNotPassedOn() throws IOException {
+    var manifest =
+        checkpoint(2).resolve(Files.readString(checkpoint(2).resolve("CURRENT")).strip());
+    var bytes = Files.readAllBytes(manifest);
+    bytes[bytes.length / 2] ^= 1;
+    Files.write(manifest, bytes);
+
+    assertThrows(TableCopy.SourceException.class, () -> COPY.run(checkpoint(2), mirror()));
+    assertEquals(1, reached());
   }
 
   @Test

@@ -11,16 +11,22 @@ import coffer.node.index.log.LogPosition;
 import coffer.node.index.row.CorruptRowException;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.node.runtime.Folders;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.Status;
 
 /** Tests of damaged database files. */
 final class RowDamageTest {
@@ -106,6 +112,74 @@ final class RowDamageTest {
       assertThrows(UncheckedIOException.class, () -> read(rows, 1_500));
       assertFalse(rows.health().damaged());
       assertEquals(1, rows.health().damages());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "While pread offset 0 len 9: 1.sst: Input/output error, true",
+    "While reading file sequentially: MANIFEST-1: Input/output error, true",
+    "While open a file for random read: 1.sst: No such file or directory, true",
+    "While open a file for random read: 1.sst: Too many open files, false",
+    "While appending to file: 1.sst: Input/output error, false",
+    "While fdatasync: 1.sst: Input/output error, false"
+  })
+  void unreadableFileIsDamageButAFailedWriteIsNot(String text, boolean damage) {
+    var status = new Status(Status.Code.IOError, Status.SubCode.None, text);
+    assertEquals(damage, RowDamage.in(new RocksDBException(text, status)));
+  }
+
+  @Test
+  void unflushedEntryOutlastsACompactionThatMeetsDamage() throws Exception {
+    var later = new LogPosition(1, 9);
+    var entry = new RowChanges().put(RowKeys.job("unflushed"), new byte[1]).encode();
+    try (var rows = filled()) {
+      var table = rows.tableFiles().getFirst();
+      rows.apply(
+          new LogPosition(1, 8),
+          new RowChanges().put(RowKeys.job("flushed"), new byte[1]).encode());
+      rows.persist();
+      rows.attach((_, _, visitor) -> visitor.entry(later, entry));
+      rows.apply(later, entry);
+      damageRows(table);
+      var field = IndexRows.class.getDeclaredField("database");
+      field.setAccessible(true);
+      try (var use = ((SharedDatabase) field.get(rows)).use()) {
+        // The memtable has no row in this range, and so is not flushed first.
+        assertThrows(
+            RocksDBException.class,
+            () ->
+                use.rocks()
+                    .compactRange(
+                        use.rocks().getDefaultColumnFamily(),
+                        RowKeys.bucket("a"),
+                        RowKeys.bucket("z")));
+      }
+
+      rows.checkpoint(folder.resolve("checkpoint"));
+
+      assertTrue(rows.hasDamagedFile());
+      try (var saved = new SavedRows(folder.resolve("checkpoint"))) {
+        assertTrue(saved.get(RowKeys.job("unflushed")).isPresent());
+      }
+    }
+  }
+
+  @Test
+  void runningDatabaseReplacesItsOptionsAndReportsItsManifest() throws Exception {
+    try (var rows = filled()) {
+      for (var file : Folders.list(folder)) {
+        if (file.toString().contains("OPTIONS-")) {
+          Files.delete(file);
+        }
+      }
+      rows.checkpoint(folder.resolve("checkpoint"));
+      rows.verifyManifest();
+      assertFalse(rows.hasDamagedFile());
+
+      damage(folder.resolve(Files.readString(folder.resolve("CURRENT")).strip()), 0);
+      new ScrubbedRows(rows).next(Optional.empty());
+      assertTrue(rows.hasDamagedFile());
     }
   }
 

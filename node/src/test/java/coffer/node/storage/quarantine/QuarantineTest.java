@@ -79,6 +79,24 @@ final class QuarantineTest {
   }
 
   @Test
+  void afterARecoveryEvenOneBlobWaitsForTheOperator() throws IOException {
+    rows.addAll(write(3));
+    var orphan = write(1);
+    stop();
+    QuarantineFile.hold(folder);
+    start();
+    assertEquals(new State(0, false), state());
+    sweep();
+    stop();
+    start();
+    assertEquals(Set.of(), sweepAfter(DAY));
+    assertEquals(new State(1, true), state());
+
+    kept.quarantine().resume();
+    assertEquals(orphan, sweepAfter(DAY));
+  }
+
+  @Test
   void blobThatWasNamedMeanwhileBeginsAnew() {
     var blob = write(1);
     sweep();

@@ -1,7 +1,9 @@
 package coffer.node.index.log.file;
 
 import coffer.kms.durable.DurableFile;
+import coffer.kms.stage.Reason;
 import coffer.node.index.log.DamagedLogException;
+import coffer.node.index.log.DiskFault;
 import coffer.node.index.log.LogPosition;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -69,7 +71,7 @@ public final class LogFiles {
                 + ", and the index ends with "
                 + durable.index());
       }
-      var found = LogSegment.read(segment.path(), segment.first());
+      var found = readable(segment.path(), file -> LogSegment.read(file, segment.first()));
       if (found.damagedAt() >= 0 || !segment.open()) {
         mend(segment, found, Math.max(acknowledged.index(), durable.index()));
       }
@@ -146,6 +148,22 @@ public final class LogFiles {
     }
   }
 
+  interface Reading<T> {
+    T of(Path file) throws IOException;
+  }
+
+  /** An unreadable sector is damage, like a wrong checksum. */
+  static <T> T readable(Path file, Reading<T> reading) throws IOException {
+    try {
+      return reading.of(file);
+    } catch (IOException failed) {
+      if (DiskFault.isIoError(failed)) {
+        throw new DamagedLogException(file + " cannot be read: " + Reason.of(failed));
+      }
+      throw failed;
+    }
+  }
+
   private static void mend(SegmentFile segment, LogSegment found, long acknowledged)
       throws IOException {
     var lastGood = segment.first() + found.entries() - 1;
@@ -180,7 +198,7 @@ public final class LogFiles {
     }
     var properties = new Properties();
     try {
-      properties.load(new StringReader(Files.readString(file)));
+      properties.load(new StringReader(readable(file, Files::readString)));
       if (Long.parseLong(properties.getProperty("term", "")) >= last.term()) {
         return;
       }
@@ -196,7 +214,8 @@ public final class LogFiles {
       return;
     }
     try {
-      if (LogEntryProto.parseFrom(Files.readAllBytes(file)).hasConfigurationEntry()) {
+      if (LogEntryProto.parseFrom(LogFiles.<byte[]>readable(file, Files::readAllBytes))
+          .hasConfigurationEntry()) {
         return;
       }
     } catch (InvalidProtocolBufferException unreadable) {

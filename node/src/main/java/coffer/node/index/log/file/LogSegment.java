@@ -2,6 +2,7 @@ package coffer.node.index.log.file;
 
 import coffer.kms.durable.DurableFile;
 import coffer.node.index.log.LogPosition;
+import coffer.node.runtime.DamagedFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -66,6 +67,10 @@ public record LogSegment(long entries, LogPosition last, long damagedAt, boolean
   }
 
   static final byte[] HEADER = {'R', 'a', 'f', 't', 'L', 'o', 'g', '1'};
+
+  /** The first byte of every entry, which announces its term. */
+  private static final byte TERM_TAG = 8;
+
   private static final int CHECKSUM_BYTES = 4;
   private static final int VARINT_BYTES_MAX = 5;
 
@@ -80,6 +85,27 @@ public record LogSegment(long entries, LogPosition last, long damagedAt, boolean
     // At most a segment and an entry, some 20 MB.
     var bytes = ByteBuffer.wrap(Files.readAllBytes(file));
     return read(bytes, first, found -> visitor.entry(found.at, found.stream(bytes)));
+  }
+
+  /** Visits the intact entries of a segment, and skips damaged and unreadable bytes. */
+  public static void forEachIntact(SegmentFile segment, Visitor visitor) throws IOException {
+    var file = new DamagedFile(segment.path());
+    var bytes = ByteBuffer.wrap(file.read(0, Math.toIntExact(file.size())));
+    long next = segment.first();
+    int lastEnd = HEADER.length;
+    for (int at = lastEnd; at < bytes.limit(); at = Math.max(at + 1, lastEnd)) {
+      if (varint(bytes.position(at)) <= 0 || !bytes.hasRemaining() || bytes.get() != TERM_TAG) {
+        continue;
+      }
+      var found = entry(bytes.position(at));
+      // A reused file ends with older entries, and few bytes cannot have held many entries.
+      long skipped = found.isPresent() ? found.get().at.index() - next : -1;
+      if (skipped >= 0 && skipped <= at - lastEnd) {
+        next += skipped + 1;
+        lastEnd = bytes.position();
+        visitor.entry(found.get().at, found.get().stream(bytes));
+      }
+    }
   }
 
   /** Replaces entries by others of the same length, atomically; all other bytes stay. */

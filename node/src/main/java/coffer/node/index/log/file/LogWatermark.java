@@ -38,7 +38,7 @@ public final class LogWatermark implements AutoCloseable {
    */
   public static LogWatermark open(Path path) throws IOException {
     var fresh = Files.notExists(path);
-    var file = TwoSlotFile.open(path, 2);
+    var file = LogFiles.readable(path, _ -> TwoSlotFile.open(path, 2));
     try {
       if (!file.found() && !fresh && file.size() > TwoSlotFile.SLOT_BYTES) {
         throw new DamagedLogException("both slots of " + path + " are damaged");

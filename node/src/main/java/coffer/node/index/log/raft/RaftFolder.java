@@ -122,6 +122,7 @@ public record RaftFolder(Path directory) {
 
   /** Opens the group's watermark after checking that the log reaches it. */
   public LogWatermark checkedMark(RaftGroupId id, LogApplier applier) throws IOException {
+    applier.attach(new SegmentEntries(log(id)));
     var markFile = mark(id);
     SegmentWriter.deleteSpares(log(id));
     if (!formed(id)) {

@@ -2,6 +2,7 @@ package coffer.node.index.log.raft;
 
 import coffer.kms.stage.Timeouts;
 import coffer.node.index.log.CatchUp;
+import coffer.node.index.log.DiskFault;
 import coffer.node.index.log.DiskFull;
 import coffer.node.index.log.Doubts;
 import coffer.node.index.log.LogGate;
@@ -297,7 +298,13 @@ public final class RatisLog implements ReplicatedLog {
     return broken.isCompletedExceptionally() && DiskFull.in(broken.exceptionNow());
   }
 
+  @Override
+  public boolean stoppedByDisk() {
+    return broken.isCompletedExceptionally() && DiskFault.in(broken.exceptionNow());
+  }
+
   /** Fails pending proposals and all later ones. */
+  @Override
   public void failed(Throwable cause) {
     broken.completeExceptionally(cause);
     changed(new Leadership(false, leadership().term()));

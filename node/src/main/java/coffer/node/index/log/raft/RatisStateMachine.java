@@ -1,7 +1,7 @@
 package coffer.node.index.log.raft;
 
 import coffer.node.index.log.CatchUp;
-import coffer.node.index.log.DiskFull;
+import coffer.node.index.log.DiskFault;
 import coffer.node.index.log.LogApplier;
 import coffer.node.index.log.LogGroup;
 import coffer.node.index.log.LogPosition;
@@ -158,14 +158,14 @@ final class RatisStateMachine extends BaseStateMachine {
     } catch (RuntimeException e) {
       snapshotsFrom = System.nanoTime() + SNAPSHOT_PAUSE_NS;
       LOG.error("cannot flush the state of {}; its log keeps growing", getId(), e);
-      failIfFull(e);
+      stopAtDiskFault(e);
       return RaftLog.INVALID_LOG_INDEX;
     }
   }
 
   /** RocksDB recovers from a failed flush of its memtables only when it is reopened. */
-  private void failIfFull(RuntimeException cause) {
-    if (DiskFull.in(cause)) {
+  private void stopAtDiskFault(RuntimeException cause) {
+    if (DiskFault.in(cause)) {
       log.failed(cause);
     }
   }
@@ -216,7 +216,7 @@ final class RatisStateMachine extends BaseStateMachine {
       var cause = e instanceof RuntimeException known ? known : new IllegalStateException(e);
       failure = cause;
       LOG.error("cannot apply entry {} of {}", at.index(), getId(), e);
-      failIfFull(cause);
+      stopAtDiskFault(cause);
       return CompletableFuture.failedFuture(cause);
     }
   }

@@ -2,6 +2,7 @@ package coffer.node.index.log.standalone;
 
 import coffer.kms.durable.DurableFile;
 import coffer.node.index.log.DamagedLogException;
+import coffer.node.index.log.DiskFault;
 import coffer.node.index.log.DiskFull;
 import coffer.node.index.log.LogApplier;
 import coffer.node.index.log.LogMembers;
@@ -60,6 +61,7 @@ public final class StandaloneLog implements ReplicatedLog, AutoCloseable {
   private final ClientId client = ClientId.randomId();
   private final List<LogMirror> mirrors = new CopyOnWriteArrayList<>();
   private volatile @Nullable Throwable broken;
+  private volatile boolean fenced;
 
   /** When the current write to this log's own drive began, by {@link System#nanoTime}; or 0. */
   private volatile long writingSince;
@@ -247,6 +249,7 @@ public final class StandaloneLog implements ReplicatedLog, AutoCloseable {
 
   /** Refuses all later entries, without waiting for one that hangs. */
   public void fence() {
+    fenced = true;
     if (broken == null) {
       failed(new IllegalStateException("the log is closed"));
     }
@@ -269,7 +272,8 @@ public final class StandaloneLog implements ReplicatedLog, AutoCloseable {
     return CompletableFuture.failedFuture(new ProposalException(why, maybeApplied, cause));
   }
 
-  private void failed(Throwable cause) {
+  @Override
+  public void failed(Throwable cause) {
     broken = cause;
   }
 
@@ -307,6 +311,13 @@ public final class StandaloneLog implements ReplicatedLog, AutoCloseable {
   public boolean stoppedByFullDisk() {
     var cause = broken;
     return cause != null && DiskFull.in(cause);
+  }
+
+  /** False once it is fenced, since the node is then stopping or must not go on. */
+  @Override
+  public boolean stoppedByDisk() {
+    var cause = broken;
+    return !fenced && cause != null && DiskFault.in(cause);
   }
 
   @Override

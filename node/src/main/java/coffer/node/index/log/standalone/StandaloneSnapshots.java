@@ -1,6 +1,6 @@
 package coffer.node.index.log.standalone;
 
-import coffer.node.index.log.DiskFull;
+import coffer.node.index.log.DiskFault;
 import coffer.node.index.log.LogApplier;
 import coffer.node.index.log.file.SegmentWriter;
 import coffer.node.index.log.raft.RatisSettings;
@@ -23,21 +23,21 @@ final class StandaloneSnapshots implements AutoCloseable {
   private final String group;
   private final LogApplier applier;
   private final SegmentWriter writer;
-  private final Consumer<Throwable> onFullDisk;
+  private final Consumer<Throwable> onDiskFault;
   private long bytes;
   private long entries;
   private @Nullable Thread taking;
   private long notBefore = System.nanoTime();
 
   /**
-   * @param onFullDisk called when the state could not be flushed because the disk is full
+   * @param onDiskFault called when the state could not be flushed because the disk is full or fails
    */
   StandaloneSnapshots(
-      String group, LogApplier applier, SegmentWriter writer, Consumer<Throwable> onFullDisk) {
+      String group, LogApplier applier, SegmentWriter writer, Consumer<Throwable> onDiskFault) {
     this.group = group;
     this.applier = applier;
     this.writer = writer;
-    this.onFullDisk = onFullDisk;
+    this.onDiskFault = onDiskFault;
   }
 
   /** Counts an applied entry; starts a snapshot when one is due. */
@@ -69,9 +69,9 @@ final class StandaloneSnapshots implements AutoCloseable {
       return true;
     } catch (IOException | RuntimeException failed) {
       LOG.error("cannot flush the state of {}; its log keeps growing", group, failed);
-      if (DiskFull.in(failed)) {
+      if (DiskFault.in(failed)) {
         // RocksDB recovers from a failed flush of its memtables only when it is reopened.
-        onFullDisk.accept(failed);
+        onDiskFault.accept(failed);
       }
       return false;
     }
