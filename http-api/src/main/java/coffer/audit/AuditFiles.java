@@ -17,7 +17,7 @@ final class AuditFiles {
   private static final String FULL = "audit-[0-9]{12}\\.log";
 
   /** Longer than any record. */
-  private static final int TAIL_BYTES = 4 << 20;
+  static final int TAIL_BYTES = 4 << 20;
 
   private AuditFiles() {}
 

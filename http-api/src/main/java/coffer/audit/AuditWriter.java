@@ -24,6 +24,8 @@ final class AuditWriter implements AutoCloseable {
   AuditWriter(Path log, byte[] key, Rotation rotation, InstantSource clock) throws IOException {
     this.chain = new AuditChain(key);
     var headPath = log.resolveSibling(AuditHead.FILE);
+    RotatingFile.setAsideIfUnreadable(headPath, AuditFiles.TAIL_BYTES);
+    RotatingFile.setAsideIfUnreadable(log, AuditFiles.TAIL_BYTES);
     head = head(log, AuditHead.read(headPath, chain));
     sequence = head.last().sequence();
     headFile = RotatingFile.open(headPath);
@@ -64,6 +66,7 @@ final class AuditWriter implements AutoCloseable {
     var full = AuditFiles.full(log);
     var last = AuditFiles.last(log);
     if (last.isEmpty() && !full.isEmpty()) {
+      RotatingFile.setAsideIfUnreadable(full.getLast(), AuditFiles.TAIL_BYTES);
       last = AuditFiles.last(full.getLast());
     }
     var newest = last.orElse(Link.NONE);

@@ -1,9 +1,12 @@
 package coffer.logfile;
 
 import coffer.kms.durable.DurableFile;
+import coffer.kms.stage.Reason;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -90,8 +93,31 @@ public final class RotatingFile implements AutoCloseable {
   }
 
   private FileChannel openCurrent() throws IOException {
+    setAsideIfUnreadable(path, 1);
     endLastLine();
     return open(path, StandardOpenOption.APPEND);
+  }
+
+  /**
+   * Renames a file to {@code NAME.unreadable-TIME} if its end has a bad sector, where nothing can
+   * be appended. The rest of it stays for the operator.
+   */
+  public static void setAsideIfUnreadable(Path path, int tailBytes) throws IOException {
+    if (!Files.isRegularFile(path)) {
+      return;
+    }
+    try (var in = Files.newInputStream(path)) {
+      in.skipNBytes(Math.max(0, Files.size(path) - tailBytes));
+      var _ = in.readNBytes(tailBytes);
+    } catch (FileSystemException | ClosedChannelException notDamage) {
+      throw notDamage;
+    } catch (IOException unreadable) {
+      var aside =
+          path.resolveSibling(path.getFileName() + ".unreadable-" + System.currentTimeMillis());
+      Files.move(path, aside);
+      LOG.error(
+          "{} cannot be read, and is set aside as {}: {}", path, aside, Reason.of(unreadable));
+    }
   }
 
   /** A power failure may have cut the last line. */
@@ -131,6 +157,7 @@ public final class RotatingFile implements AutoCloseable {
     } catch (IOException failed) {
       // On a full disk a part may have been written.
       file.truncate(size);
+      setAsideIfUnreadable(path, 1);
       throw failed;
     }
   }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.kms.rootkey.VitalFile;
 import coffer.node.config.DataFolder;
 import coffer.node.config.StartException;
 import coffer.node.runtime.Folders;
@@ -134,8 +135,8 @@ final class DriveAccidentsIT {
     DataFolder.openUnlocked(root.resolve("a"))
         .save(new DataFolder.Place("127.0.0.1", FreePorts.one(), true, true));
     Folders.delete(root.resolve("b/mirror"));
-    Files.delete(root.resolve("a/roster"));
-    Files.delete(root.resolve("b/roster"));
+    VitalFile.delete(root.resolve("a/roster"));
+    VitalFile.delete(root.resolve("b/roster"));
     copy("a", "a2");
 
     assertRefused("is a drive of the original", "a2", "b");

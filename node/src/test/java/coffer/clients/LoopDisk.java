@@ -120,6 +120,20 @@ final class LoopDisk implements AutoCloseable {
     mount();
   }
 
+  /** After every process that wrote to it has ended. */
+  void makeReadOnly() throws IOException {
+    run("mount", "-o", "remount,ro", folder.toString());
+  }
+
+  /** Fills the disk with another file until only this much is free. */
+  void leaveFree(long bytes) throws IOException {
+    run(
+        "fallocate",
+        "-l",
+        Long.toString(folder.toFile().getUsableSpace() - bytes),
+        folder.resolve("ballast").toString());
+  }
+
   private void mount() throws IOException {
     run("mount", "-o", "loop", image.toString(), folder.toString());
   }

@@ -135,9 +135,10 @@ final class MissingPartIT {
       }
     }
     without(
-        List.of("identity"),
+        List.of("identity", "identity.copy"),
         () -> {
           DataFolder.delete(data.resolve("identity"));
+          DataFolder.delete(data.resolve("identity.copy"));
           assertRefused("raft", "no file identity");
         });
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.kms.rootkey.RootKeySource;
 import coffer.kms.rootkey.RootKeys;
+import coffer.kms.rootkey.VitalFile;
 import coffer.node.config.DataFolder;
 import coffer.node.config.StartException;
 import coffer.node.index.Announcement;
@@ -77,7 +78,7 @@ final class RemovedNodesIT {
       awaitHealthy(first, 2);
       assertCertificateIsUseless(running, first);
       // As a node that was down at its removal, or that an earlier release has removed.
-      Files.delete(running.data().resolve("fenced"));
+      VitalFile.delete(running.data().resolve("fenced"));
       assertRefusesToStart(running);
       try (var s3 = first.s3()) {
         assertArrayEquals(

@@ -39,6 +39,7 @@ public final class DurableFile {
       while (rest.hasRemaining()) {
         out.write(rest);
       }
+      FolderOwner.giveToStore(partial);
       out.force(true);
     }
     Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);
@@ -74,6 +75,7 @@ public final class DurableFile {
       Files.createDirectory(
           missing,
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+      FolderOwner.giveToStore(missing);
     } catch (FileAlreadyExistsException made) {
       if (!Files.isDirectory(missing)) {
         throw made;

@@ -24,13 +24,16 @@ public final class PrivateFile {
 
   private PrivateFile() {}
 
-  /** Writes or replaces the file durably. Creates its folder if necessary. */
+  /**
+   * Writes or replaces the file durably, with its {@link VitalFile} copy if it has one. Creates its
+   * folder if necessary.
+   */
   public static void write(Path file, byte[] content) throws IOException {
     var folder = file.toAbsolutePath().getParent();
     if (folder != null) {
       DurableFile.createFolders(folder);
     }
-    DurableFile.replace(file, content);
+    VitalFile.rewrite(file, content);
   }
 
   /** As {@link #write}, and overwrites the earlier content as {@link #erase} does. */
@@ -40,21 +43,22 @@ public final class PrivateFile {
   }
 
   /**
-   * Deletes the file durably, if it exists, and overwrites its blocks before they are freed.
-   * Content that has another name, by a link of either kind, stays. Flash memory and file systems
-   * that copy on write may keep it too.
+   * Deletes the file and its {@link VitalFile} copy durably, and overwrites its blocks before they
+   * are freed. Content that has another name, by a link of either kind, stays. Flash memory and
+   * file systems that copy on write may keep it too.
    */
   public static void erase(Path file) throws IOException {
     unlink(partial(file));
-    unlink(file);
+
+    VitalFile.withoutCopy(file, () -> unlink(file));
   }
 
   /** A crash may have left the file under the name with which it is written. */
-  private static Path partial(Path file) {
+  static Path partial(Path file) {
     return file.resolveSibling(file.getFileName() + ".partial");
   }
 
-  private static void unlink(Path file) throws IOException {
+  static void unlink(Path file) throws IOException {
     overwriteAfter(
         file,
         () -> {
@@ -64,12 +68,8 @@ public final class PrivateFile {
         });
   }
 
-  private interface Removal {
-    void run() throws IOException;
-  }
-
   /** The name goes first, while the file is open, so that no crash leaves a key of zeros. */
-  private static void overwriteAfter(Path file, Removal removal) throws IOException {
+  static void overwriteAfter(Path file, VitalFile.Change removal) throws IOException {
     var opened = openToOverwrite(file);
     if (opened.isEmpty()) {
       removal.run();

@@ -99,8 +99,9 @@ public final class RootKeyRotation {
     var next = check.resolveSibling(NEXT_CHECK_FILE);
     if (Files.exists(next)
         && RotatedCheck.names(key, PrivateFile.read(next, RootKeys.FILE_BYTES_MAX))) {
-      Files.move(next, check, StandardCopyOption.ATOMIC_MOVE);
+      VitalFile.withoutCopy(check, () -> Files.move(next, check, StandardCopyOption.ATOMIC_MOVE));
       DurableFile.forceFolder(check.toAbsolutePath().resolveSibling(""));
+      VitalFile.protect(check);
     }
   }
 

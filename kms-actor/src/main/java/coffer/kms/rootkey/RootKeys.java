@@ -58,6 +58,10 @@ public final class RootKeys {
   static RootKey open(RootKeySource source, Path dataDir, SecureRandom random) {
     try {
       DurableFile.createFolders(dataDir);
+      if (Files.notExists(dataDir.resolve(CHECK_FILE))) {
+        // A new check would accept any key, and would lack the keys from before a rotation.
+        VitalFile.mend(dataDir.resolve(CHECK_FILE));
+      }
       byte[] bytes =
           switch (source) {
             case GeneratedFile() -> generated(dataDir, random);

@@ -20,6 +20,6 @@ final class CheckedFile {
 
   /** Replaces the file atomically and durably. */
   static void write(Path file, Properties properties) throws IOException {
-    CheckedProperties.write(file, properties);
+    CheckedProperties.writeVital(file, properties);
   }
 }

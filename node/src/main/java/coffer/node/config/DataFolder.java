@@ -1,12 +1,15 @@
 package coffer.node.config;
 
 import coffer.kms.durable.DurableFile;
+import coffer.kms.durable.FolderOwner;
 import coffer.kms.durable.ProcessUser;
 import coffer.kms.rootkey.PrivateFile;
+import coffer.kms.rootkey.VitalFile;
 import coffer.kms.stage.Reason;
 import coffer.node.peer.Member;
 import coffer.node.runtime.Folders;
 import coffer.node.runtime.LockFile;
+import coffer.node.runtime.ReadOnlyMount;
 import coffer.node.runtime.mark.LaterVersionException;
 import coffer.node.runtime.mark.StoredVersion;
 import coffer.store.identity.ConfiguredIdentities.Credentials;
@@ -65,6 +68,11 @@ public final class DataFolder implements AutoCloseable {
   public static DataFolder open(Path path, String zone, Optional<String> cluster) {
     try {
       requireKnown(path);
+      requireOwner(path);
+      if (ReadOnlyMount.holds(path)) {
+        throw new StartException(
+            "cannot change the data folder " + path + ": Read-only file system");
+      }
       DurableFile.createFolders(path);
       var lock = locked(path);
       try {
@@ -96,6 +104,14 @@ public final class DataFolder implements AutoCloseable {
       identity.raiseVersion(path);
     } catch (IOException failed) {
       throw new StartException("cannot upgrade the data folder " + path + ": " + Reason.of(failed));
+    }
+  }
+
+  /** Refuses root in a folder of another user, who could not use the files that it writes. */
+  public static void requireOwner(Path path) {
+    var objection = FolderOwner.objectionEvenIfNew(path);
+    if (objection.isPresent()) {
+      throw new StartException(objection.get());
     }
   }
 
@@ -177,7 +193,7 @@ public final class DataFolder implements AutoCloseable {
   /** Returns the place; empty for a standalone node, and for one that has not joined yet. */
   public Optional<Place> place() {
     var file = path.resolve("cluster");
-    if (!Files.exists(file)) {
+    if (!VitalFile.exists(file)) {
       return Optional.empty();
     }
     try {
@@ -223,7 +239,7 @@ public final class DataFolder implements AutoCloseable {
   public Set<String> fenced() {
     var file = path.resolve("fenced");
     try {
-      return Files.exists(file)
+      return VitalFile.exists(file)
           ? Set.of(CheckedFile.load(file).getProperty("ids", "").split(" "))
           : Set.of();
     } catch (IOException failed) {

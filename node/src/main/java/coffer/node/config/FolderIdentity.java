@@ -1,5 +1,6 @@
 package coffer.node.config;
 
+import coffer.kms.rootkey.VitalFile;
 import coffer.kms.stage.Reason;
 import coffer.node.peer.SuccessorIds;
 import java.io.IOException;
@@ -34,7 +35,7 @@ record FolderIdentity(String cluster, String node, String zone) {
   static FolderIdentity open(Path folder, String zone, Optional<String> cluster)
       throws IOException {
     var file = folder.resolve(FILE);
-    if (!Files.exists(file)) {
+    if (!VitalFile.exists(file)) {
       var created = new FolderIdentity(cluster.orElseGet(ClusterId::generate), random(), zone);
       created.write(file);
       return created;
@@ -65,7 +66,7 @@ record FolderIdentity(String cluster, String node, String zone) {
    */
   static FolderIdentity read(Path folder) {
     var file = folder.resolve(FILE);
-    if (!Files.exists(file)) {
+    if (!VitalFile.exists(file)) {
       throw new StartException("there is no Coffer data folder in " + folder);
     }
     try {
@@ -100,13 +101,13 @@ record FolderIdentity(String cluster, String node, String zone) {
   }
 
   static boolean isIn(Path folder) {
-    return !Files.notExists(folder.resolve(FILE));
+    return !Files.notExists(folder.resolve(FILE)) || VitalFile.exists(folder.resolve(FILE));
   }
 
   /** Reads the zone of a folder; empty if the folder is new or its identity is damaged. */
   static Optional<String> zoneOf(Path folder) {
     var file = folder.resolve(FILE);
-    if (!Files.exists(file)) {
+    if (!VitalFile.exists(file)) {
       return Optional.empty();
     }
     try {

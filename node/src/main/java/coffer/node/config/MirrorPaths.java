@@ -1,6 +1,6 @@
 package coffer.node.config;
 
-import java.nio.file.Files;
+import coffer.kms.rootkey.VitalFile;
 import java.nio.file.Path;
 
 /** Where the drives of a standalone node have their roster and their mirror. */
@@ -21,11 +21,11 @@ public final class MirrorPaths {
 
   /** Whether a folder is the mirror on a drive. */
   public static boolean isMirror(Path folder) {
-    return folder.endsWith(MIRROR) && Files.exists(roster(folder.resolveSibling("")));
+    return folder.endsWith(MIRROR) && VitalFile.exists(roster(folder.resolveSibling("")));
   }
 
   /** Whether a folder with keys, log and index is one of several. */
   public static boolean isMirrored(Path folder) {
-    return Files.exists(roster(folder)) || isMirror(folder);
+    return VitalFile.exists(roster(folder)) || isMirror(folder);
   }
 }

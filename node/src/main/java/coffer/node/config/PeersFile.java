@@ -1,9 +1,9 @@
 package coffer.node.config;
 
+import coffer.kms.rootkey.VitalFile;
 import coffer.kms.stage.Reason;
 import coffer.node.peer.Member;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,7 +21,7 @@ record PeersFile(Path folder) {
   /** Reads the nodes, sorted by id; empty if there is no file. */
   List<Member> read() {
     var file = file();
-    if (!Files.exists(file)) {
+    if (!VitalFile.exists(file)) {
       return List.of();
     }
     try {

@@ -12,6 +12,7 @@ import coffer.node.index.database.IndexRows;
 import coffer.node.index.database.RowCache;
 import coffer.node.index.database.RowDamage;
 import coffer.node.index.database.RowScrubber;
+import coffer.node.index.database.SpaceReclaim;
 import coffer.node.index.erasure.ErasedGroup;
 import coffer.node.index.erasure.Erasures;
 import coffer.node.index.group.IndexGroup;
@@ -98,6 +99,7 @@ public final class IndexNode implements AutoCloseable {
   private final BoundRows bound;
   private final CountedBuckets usages;
   private final ReplicatedView view;
+  private volatile boolean readOnly;
   private boolean closed;
 
   private IndexNode(
@@ -325,6 +327,22 @@ public final class IndexNode implements AutoCloseable {
   /** Whether both logs accept writes; see {@link ReplicatedLog#writable}. */
   public boolean writable() {
     return groups.values().stream().allMatch(IndexGroup::writable);
+  }
+
+  /** Makes a standalone node's index fail all later writes with this sentence. */
+  public void refuseWrites(String reason) {
+    readOnly = true;
+    groups.values().forEach(group -> group.refuseWrites(reason));
+  }
+
+  /** Whether {@link #refuseWrites} was called. */
+  public boolean isReadOnly() {
+    return readOnly;
+  }
+
+  /** Frees the space of deleted rows at once whenever a disk is full; the test must not block. */
+  public void reclaimSpaceWhile(BooleanSupplier full) {
+    SpaceReclaim.start(List.copyOf(rows.values()), full, workers);
   }
 
   /** The members of the cluster; empty for a standalone node. */

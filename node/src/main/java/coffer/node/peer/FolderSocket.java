@@ -35,6 +35,9 @@ public enum FolderSocket {
   }
 
   public ServerSocketChannel listen(Path data) throws IOException {
+    if (Files.isSymbolicLink(data.resolve(SocketFolder.LINK))) {
+      return listen(data.resolve(SocketFolder.LINK).toRealPath());
+    }
     delete(data);
     var bound =
         with(data, address -> ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(address));
@@ -65,7 +68,11 @@ public enum FolderSocket {
    * @throws IOException when no node serves the folder
    */
   public SocketChannel connect(Path data) throws IOException {
-    return with(data, SocketChannel::open);
+    try {
+      return with(data, SocketChannel::open);
+    } catch (IOException notHere) {
+      return with(SocketFolder.find(data).orElseThrow(() -> notHere), SocketChannel::open);
+    }
   }
 
   private <T> T with(Path data, Use<T> use) throws IOException {

@@ -1,5 +1,6 @@
 package coffer.node.runtime;
 
+import coffer.kms.durable.FolderOwner;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -30,17 +31,32 @@ public final class LockFile implements AutoCloseable {
     this.inode = inode;
   }
 
-  /** Locks the file, which is created if it is missing; empty if it is locked already. */
+  /**
+   * Locks the file, which is created if it is missing; empty if it is locked already. A read-only
+   * file system allows only a shared lock, which keeps out a writer that uses another mount.
+   */
   public static Optional<LockFile> tryLock(Path file) throws IOException {
+    try {
+      return tryLock(file, false);
+    } catch (IOException failed) {
+      if (!ReadOnlyMount.caused(failed)) {
+        throw failed;
+      }
+      return Files.exists(file) ? tryLock(file, true) : Optional.of(new LockFile(file));
+    }
+  }
+
+  private static Optional<LockFile> tryLock(Path file, boolean shared) throws IOException {
     var lock = new LockFile(inodeOf(file));
     if (HELD.putIfAbsent(lock.inode, lock) != null) {
       return Optional.empty();
     }
     boolean locked = false;
     try {
-      var opened = FileChannel.open(file, StandardOpenOption.WRITE);
+      var opened =
+          FileChannel.open(file, shared ? StandardOpenOption.READ : StandardOpenOption.WRITE);
       lock.channel = opened;
-      locked = opened.tryLock() != null;
+      locked = opened.tryLock(0, Long.MAX_VALUE, shared) != null;
     } catch (OverlappingFileLockException held) {
       // By other code in this process.
     } finally {
@@ -55,6 +71,7 @@ public final class LockFile implements AutoCloseable {
     try {
       Files.createFile(
           file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+      FolderOwner.giveToStore(file);
     } catch (FileAlreadyExistsException kept) {
       // The file outlasts its locks.
     }

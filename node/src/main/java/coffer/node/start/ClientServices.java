@@ -128,7 +128,11 @@ final class ClientServices {
       Drain drain) {
     settings.clients().certificate().ifPresent(this::watch);
     var quarantine = base.others().map(ClusterServices::quarantine).orElseGet(this::ownQuarantine);
-    startEraser(folder, mirrors);
+    // Work that cannot record its progress would be repeated without end.
+    boolean readOnly = base.index().isReadOnly();
+    if (!readOnly) {
+      startEraser(folder, mirrors);
+    }
     var events = new NodeEvents(base, stopWith);
     var load = HttpServer.loadControl(base.system());
     var health = health(folder, quarantine, mirrors);
@@ -266,17 +270,19 @@ final class ClientServices {
                 jobs));
     gateway.serveAdminApi();
     new JobRoutes(jobs, base.time().dates()).addTo(admin);
-    NodeJobs.start(base, jobs, gateway, pacing, metrics, stopWith);
-    replication.start(
-        buckets,
-        objects,
-        gateway,
-        keys.accounts()::ids,
-        rootKey,
-        Materializer.matFromSystem(system),
-        metrics,
-        base.workers(),
-        stopWith);
+    if (!readOnly) {
+      NodeJobs.start(base, jobs, gateway, pacing, metrics, stopWith);
+      replication.start(
+          buckets,
+          objects,
+          gateway,
+          keys.accounts()::ids,
+          rootKey,
+          Materializer.matFromSystem(system),
+          metrics,
+          base.workers(),
+          stopWith);
+    }
     var housekeeping = base.workers().group();
     var collectGarbage =
         startHousekeeping(housekeeping, keys.accounts()::ids, quarantine, streams.holds(), metrics);
@@ -290,7 +296,11 @@ final class ClientServices {
     NodeQuotas.start(index, keys.accounts(), housekeeping);
     keys.addTo(housekeeping);
     var deliveries = new Deliveries(settings, base, buckets, objects, kms.forS3(), stopWith);
-    deliveries.inventory(keys.accounts()::ids);
+    if (readOnly) {
+      housekeeping.interrupt();
+    } else {
+      deliveries.inventory(keys.accounts()::ids);
+    }
     // Other nodes of the cluster may have S3, and this one their objects.
     int port =
         keys.listen(
@@ -397,7 +407,8 @@ final class ClientServices {
       Metrics metrics) {
     var index = base.index().index();
     var access = new LifecycleAccess(settings.clients().strictness(), clock);
-    BooleanSupplier held = () -> base.hold().inForce() || base.index().diverged();
+    BooleanSupplier held =
+        () -> base.hold().inForce() || base.index().diverged() || base.index().isReadOnly();
     var collectGarbage =
         Housekeeping.start(
             housekeeping,

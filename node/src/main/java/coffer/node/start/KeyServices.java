@@ -6,6 +6,7 @@ import coffer.audit.AuditTrail;
 import coffer.http.Gateway;
 import coffer.http.KeyServiceGateway;
 import coffer.http.Monitoring;
+import coffer.http.ReadOnlyGate;
 import coffer.http.RevocationGate;
 import coffer.http.admin.AdminAccess;
 import coffer.http.auth.SessionTickets;
@@ -446,7 +447,11 @@ final class KeyServices {
     }
     var gate =
         new RevocationGate(
-            handler, health::keysCatchingUp, metrics, clock, base.system().executionContext());
+            base.index().isReadOnly() ? new ReadOnlyGate(handler, metrics, clock)::handle : handler,
+            health::keysCatchingUp,
+            metrics,
+            clock,
+            base.system().executionContext());
     HttpServer.Bound bound;
     try {
       bound =

@@ -12,6 +12,9 @@ import coffer.node.config.NodeSettings;
 import coffer.node.config.RootCredentials;
 import coffer.node.config.StartException;
 import coffer.node.config.UserPolicyReview;
+import coffer.node.config.VitalFiles;
+import coffer.node.folder.Overlay;
+import coffer.node.folder.VitalFileWatch;
 import coffer.node.folder.mirror.Home;
 import coffer.node.folder.mirror.LateMounts;
 import coffer.node.folder.mirror.Mirrors;
@@ -25,6 +28,7 @@ import coffer.node.runtime.pace.Pacing;
 import coffer.node.storage.disk.Disk;
 import coffer.node.storage.drive.DriveStatus;
 import coffer.node.storage.drive.Drives;
+import coffer.node.storage.replica.MinRedundancy;
 import coffer.worker.WorkerStatus;
 import coffer.worker.Workers;
 import java.nio.file.Path;
@@ -55,7 +59,7 @@ public final class Node implements AutoCloseable {
   private final Workers workers = new Workers();
   private final Home home;
   private final NodeConfiguration configuration;
-  private final NodeSettings settings;
+
   private final Clock clock;
   private final Drain drain;
   private volatile boolean ready;
@@ -82,8 +86,8 @@ public final class Node implements AutoCloseable {
       Home home, NodeConfiguration given, Clock clock, Runnable restart, Runnable displaced) {
     this.displaced = displaced;
     this.home = home;
-    this.settings = home.settings();
-    this.configuration = given.with(settings);
+
+    this.configuration = given.with(home.settings());
     this.clock = clock;
     this.restart = restart;
     this.drain = new Drain(given.endpoint().drain());
@@ -146,7 +150,7 @@ public final class Node implements AutoCloseable {
     CompletableFuture.runAsync(Disk::loadLibrary, StartupFutures.ASIDE);
     var damaged = new HashSet<Path>();
     while (true) {
-      var node = create.apply(Home.choose(settings, damaged));
+      var node = create.apply(Home.chooseEvenIfReadOnly(settings, damaged));
       try {
         return node.start(earlier);
       } catch (RuntimeException failed) {
@@ -162,7 +166,7 @@ public final class Node implements AutoCloseable {
 
   /** The folder with its keys, log and index: the data folder, or a mirror of it. */
   public Path folder() {
-    return settings.data();
+    return configuration.settings().data();
   }
 
   /** The workers that have not ended. Never blocks. */
@@ -189,6 +193,7 @@ public final class Node implements AutoCloseable {
         workers.every(
             CarrierWatch.INTERVAL, "watch of virtual threads", new CarrierWatch()::check));
     earlier.ifPresent(this::requireStore);
+    var settings = writableSettings();
     settings.clients().certificate().ifPresent(certificate -> certificate.open(clock.instant()));
     var joining = settings.cluster().flatMap(ClusterSettings::join);
     if (joining
@@ -245,6 +250,7 @@ public final class Node implements AutoCloseable {
         new OpenedFolder(
             settings,
             home.dataFolder(),
+            folder(),
             home.guard(),
             folder,
             parts,
@@ -254,7 +260,7 @@ public final class Node implements AutoCloseable {
             pacing,
             workers,
             this::restart);
-    if (!several) {
+    if (!several && !opened.isReadOnly()) {
       home.begin(rootKey.rotation().stage() == Stage.DONE);
     }
     opened.rotation().moveFiles();
@@ -262,11 +268,11 @@ public final class Node implements AutoCloseable {
         several
             ? MemberStart.start(opened, fence, taken, this::stopWith)
             : new StandaloneStart(opened, this::stopWith).start();
-    parts.opened(Part.LOG, Part.INDEX);
-    stopWith(
-        "records of the parts", PartRounds.start(parts, base.index()::appliedEntries, workers));
+    if (!opened.isReadOnly()) {
+      startUpkeep(parts, base);
+    }
     var mirrors =
-        several
+        several || opened.isReadOnly()
             ? Optional.<Mirrors>empty()
             : Optional.of(
                 NodeMirrors.start(home, base.index(), base.disk(), workers, this::leaveHome));
@@ -276,7 +282,8 @@ public final class Node implements AutoCloseable {
     }
     base.others().ifPresent(others -> stopWith("new leadership", () -> resignAgain(others)));
     var port =
-        new ClientServices(configuration, clock, base, pacing, () -> ready, this::stopWith)
+        new ClientServices(
+                configuration.with(settings), clock, base, pacing, () -> ready, this::stopWith)
             .serve(folder, rootKey, credentials, mirrors, drain);
     base.others().ifPresent(others -> others.listensAt(port));
     var backups = NodeBackups.start(settings, folder, base, rootKey, kept);
@@ -302,6 +309,35 @@ public final class Node implements AutoCloseable {
             : Optional.empty());
   }
 
+  /** The settings with a folder that can be written: the node's own, or an overlay of it. */
+  private NodeSettings writableSettings() {
+    if (!Overlay.isNeededFor(folder())) {
+      VitalFiles.mendSecretsInUse(home.settings());
+      return home.settings();
+    }
+    var overlay = Overlay.of(home.settings(), home.folderOfCommands());
+    stopWith("overlay of the data folder", overlay);
+    home.freeze();
+    LOG.error(
+        "STARTING FOR READING ONLY, because {} is on a read-only file system. Temporary files and"
+            + " the audit log are in {}",
+        folder(),
+        overlay.settings().data());
+    return overlay.settings();
+  }
+
+  private void startUpkeep(StoreParts parts, NodeComponents base) {
+    parts.opened(Part.LOG, Part.INDEX);
+    stopWith(
+        "records of the parts", PartRounds.start(parts, base.index()::appliedEntries, workers));
+    var drives = base.disk();
+    VitalFiles.protectOpened(home.settings(), base.authority().isPresent());
+    stopWith("check of the vital files", VitalFileWatch.start(folder(), drives, workers)::stop);
+    base.index()
+        .reclaimSpaceWhile(
+            () -> drives.isFull() || MinRedundancy.lacksRoom(drives, base.index().view().map()));
+  }
+
   /** The node may have been elected again while it waited for long transfers. */
   private void resignAgain(ClusterServices others) {
     if (drain.tookLong()) {
@@ -317,6 +353,7 @@ public final class Node implements AutoCloseable {
   }
 
   private StoreParts checkedParts(DataFolder folder) {
+    var settings = configuration.settings();
     var parts = StoreParts.of(folder, settings.rootKey(), clock);
     if (!parts.flaws().stream().allMatch(flaw -> Refill.canRefill(flaw, folder, settings.zone()))) {
       throw parts.refusal(parts.flaws());

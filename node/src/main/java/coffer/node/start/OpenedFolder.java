@@ -1,5 +1,6 @@
 package coffer.node.start;
 
+import coffer.http.ReadOnlyGate;
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.stage.Reason;
 import coffer.node.cluster.layout.Layouts;
@@ -36,11 +37,13 @@ import org.slf4j.LoggerFactory;
  * A locked data folder with what is open before index and chunks are, for the start of these.
  *
  * @param dataFolder the first drive; {@code folder} is a mirror if this cannot be used
+ * @param home the data folder or that mirror; {@code folder} is its overlay if it is read-only
  * @param restart see {@link Node#start}
  */
 record OpenedFolder(
     NodeSettings settings,
     Path dataFolder,
+    Path home,
     DriveGuard guard,
     DataFolder folder,
     StoreParts parts,
@@ -52,6 +55,10 @@ record OpenedFolder(
     Runnable restart) {
 
   private static final Logger LOG = LoggerFactory.getLogger(OpenedFolder.class);
+
+  boolean isReadOnly() {
+    return !home.equals(folder.path());
+  }
 
   /** The steps that a rotation of the root key has left for this start. */
   FolderRotation rotation() {
@@ -86,6 +93,9 @@ record OpenedFolder(
       index.close();
       throw new StartException(refusal.get());
     }
+    if (isReadOnly()) {
+      index.refuseWrites(ReadOnlyGate.MESSAGE);
+    }
     return index;
   }
 
@@ -98,7 +108,7 @@ record OpenedFolder(
     var setup =
         new DriveSetup(
             dataFolder,
-            folder.path(),
+            home,
             settings.drives(),
             folder.clusterId(),
             folder.nodeId(),

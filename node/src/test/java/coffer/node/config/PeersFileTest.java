@@ -3,6 +3,7 @@ package coffer.node.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import coffer.kms.rootkey.VitalFile;
 import coffer.node.peer.Member;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,12 +32,14 @@ final class PeersFileTest {
   }
 
   @Test
-  void modifiedFileIsRejected() throws IOException {
+  void damagedFileIsReadFromItsCopyOrRejected() throws IOException {
     var peers = new PeersFile(folder);
     peers.write(List.of(FIRST));
     var file = folder.resolve("peers");
     Files.writeString(file, Files.readString(file).replace("7000", "7001"));
 
+    assertEquals(List.of(FIRST), peers.read());
+    VitalFile.unprotect(file);
     assertThrows(StartException.class, peers::read);
   }
 }

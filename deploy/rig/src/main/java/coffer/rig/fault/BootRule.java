@@ -27,7 +27,10 @@ record BootRule(Duty duty, List<String> words) {
   /** Returns the rule for a part that is missing, empty, older or from another store. */
   static BootRule of(Topology topology, FaultKind kind, Part part) {
     if (part == Part.ROOT_KEY) {
-      return new BootRule(Duty.REFUSE, List.of("root-key", "root key"));
+      // A missing or empty key is restored from its copy; that of another store is left alone.
+      return new BootRule(
+          kind == FaultKind.PART_FOREIGN ? Duty.REFUSE : Duty.SERVE,
+          List.of("root-key", "root key"));
     }
     if (kind == FaultKind.PART_FOREIGN) {
       // Refilling it would destroy the data of the other store.

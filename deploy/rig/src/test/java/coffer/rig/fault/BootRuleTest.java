@@ -39,11 +39,13 @@ final class BootRuleTest {
   }
 
   @Test
-  void memberRefillsAllButItsRootKeyAndForeignParts() {
+  void memberRefillsAllButForeignParts() {
     assertTrue(allows(emptyChunks(1, 3), SERVES));
     assertFalse(allows(emptyChunks(1, 3), REFUSES));
     var rootKey = BootRule.of(new Topology(1, 3), FaultKind.PART_MISSING, Part.ROOT_KEY);
-    assertFalse(allows(rootKey, SERVES));
+    assertTrue(allows(rootKey, SERVES));
+    assertFalse(
+        allows(BootRule.of(new Topology(1, 3), FaultKind.PART_FOREIGN, Part.ROOT_KEY), SERVES));
     assertFalse(
         allows(BootRule.of(new Topology(1, 3), FaultKind.PART_FOREIGN, Part.INDEX), SERVES));
   }

@@ -1,6 +1,7 @@
 package coffer.node.backup.place;
 
 import coffer.kms.durable.DurableFile;
+import coffer.kms.durable.FolderOwner;
 import coffer.kms.stage.Reason;
 import coffer.node.runtime.DamagedFile;
 import java.io.BufferedInputStream;
@@ -34,6 +35,7 @@ public record FolderPlace(Path root) implements BackupPlace {
     var file = root.resolve(name);
     var folder = file.resolveSibling("");
     DurableFile.createFolders(folder);
+    FolderOwner.giveToOwnerOf(root, folder);
     var partial = folder.resolve(file.getFileName() + PARTIAL + UUID.randomUUID());
     try {
       try (var out =
@@ -46,6 +48,7 @@ public record FolderPlace(Path root) implements BackupPlace {
           append(out, slice);
           at += slice.length;
         }
+        FolderOwner.giveToOwnerOf(root, partial);
         out.force(true);
       }
       Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE);

@@ -1,6 +1,7 @@
 package coffer.node.backup.resume;
 
 import coffer.kms.durable.DurableFile;
+import coffer.kms.durable.FolderOwner;
 import coffer.node.index.NewIds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -62,6 +63,7 @@ public final class UnusedIds implements AutoCloseable {
         FileChannel.open(
             path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
     try {
+      FolderOwner.giveToStore(path);
       if (file.tryLock() != null) {
         return Optional.of(new UnusedIds(file, millis));
       }

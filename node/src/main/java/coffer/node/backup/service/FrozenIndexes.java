@@ -10,6 +10,7 @@ import coffer.node.index.IndexBackup;
 import coffer.node.index.SavedIndex;
 import coffer.node.index.record.Extent;
 import coffer.node.runtime.DamagedFile;
+import coffer.node.runtime.ReadOnlyMount;
 import coffer.node.runtime.rocksdb.DamagedDatabase;
 import coffer.node.runtime.rocksdb.RowFiles;
 import java.io.IOException;
@@ -56,7 +57,9 @@ public final class FrozenIndexes {
 
   /** Whether the node could delete what this process makes in its folder, and not as with sudo. */
   public static boolean isOwn(Path data) throws IOException {
-    return Files.isWritable(data) && Files.getOwner(data).getName().equals(ProcessUser.name());
+    return Files.isWritable(data)
+        && !ReadOnlyMount.holds(data)
+        && Files.getOwner(data).getName().equals(ProcessUser.name());
   }
 
   List<SavedFile> freeze(String job, String group) throws IOException {

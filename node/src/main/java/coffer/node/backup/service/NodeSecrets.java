@@ -4,12 +4,12 @@ import coffer.kms.mac.HmacSha256;
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.rootkey.RootKeyCheck;
 import coffer.kms.rootkey.RootKeys;
+import coffer.kms.rootkey.VitalFile;
 import coffer.node.config.RootCredentials;
 import coffer.node.index.IndexBackup;
 import coffer.store.identity.ConfiguredIdentities.Credentials;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -89,13 +89,13 @@ public final class NodeSecrets {
   Map<String, byte[]> sealed(Path data, Optional<Credentials> credentials) throws IOException {
     var sealed = new LinkedHashMap<String, byte[]>();
     for (var name : FILES) {
-      if (Files.exists(data.resolve(name))) {
-        sealed.put(name, Files.readAllBytes(data.resolve(name)));
+      if (VitalFile.exists(data.resolve(name))) {
+        sealed.put(name, VitalFile.read(data.resolve(name)));
       }
     }
     var wrapped = data.resolve(RootKeys.WRAPPED_FILE);
-    if (Files.exists(wrapped)) {
-      sealed.put(RootKeys.WRAPPED_FILE, Files.readAllBytes(wrapped));
+    if (VitalFile.exists(wrapped)) {
+      sealed.put(RootKeys.WRAPPED_FILE, VitalFile.read(wrapped));
     }
     if (!rootKey.earlier().isEmpty()) {
       sealed.put(RootKeys.CHECK_FILE, RootKeyCheck.rotated(rootKey));

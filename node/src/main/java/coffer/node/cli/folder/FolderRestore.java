@@ -174,6 +174,7 @@ public final class FolderRestore {
   }
 
   private static void requireEmpty(Path data) throws IOException {
+    DataFolder.requireOwner(data);
     if (!Files.exists(data) || Files.exists(data.resolve(MARK))) {
       return;
     }

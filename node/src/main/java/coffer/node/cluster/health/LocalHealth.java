@@ -92,9 +92,15 @@ final class LocalHealth implements AutoCloseable {
     return trialWrites.isStalled();
   }
 
-  /** Whether the data folder answers, and any drive is in service. Never blocks. */
+  boolean isDiskFailing() {
+    return trialWrites.isFailing();
+  }
+
+  /** Whether the data folder takes writes, and any drive is in service. Never blocks. */
   boolean canWrite() {
-    return !isDiskStalled() && disk.status().stream().anyMatch(drive -> drive.state().inService());
+    return !isDiskStalled()
+        && !isDiskFailing()
+        && disk.status().stream().anyMatch(drive -> drive.state().inService());
   }
 
   void watchOverload(Supplier<Optional<OverloadReport>> from) {

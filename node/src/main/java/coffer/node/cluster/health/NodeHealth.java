@@ -192,6 +192,9 @@ public final class NodeHealth implements AutoCloseable {
       status = status.with(erasure.get(), parts.time().dates().instant());
     }
     status = keyDependents.get().map(status::with).orElse(status);
+    if (parts.index().isReadOnly()) {
+      status = status.asReadOnly();
+    }
     var trustHealth = trust.get();
     if (trustHealth.isPresent()) {
       status = status.with(trustHealth.get(), reports.members());
@@ -224,7 +227,7 @@ public final class NodeHealth implements AutoCloseable {
 
   /** Whether this node can serve any bucket. */
   public boolean ready() {
-    return local.canWrite() && survey.ready();
+    return (local.canWrite() || parts.index().isReadOnly()) && survey.ready();
   }
 
   /**

@@ -88,7 +88,7 @@ final class PeerSurvey implements Survey {
     index = parts.index();
     workers = parts.workers().group();
     recent = new RecentReports(index.view(), index::known, System::nanoTime);
-    progress = new ProgressWatch(index, local::isDiskStalled);
+    progress = new ProgressWatch(index, local::isDiskStalled, local::isDiskFailing);
     reachability =
         new Reachability(
             index.view(),

@@ -36,6 +36,7 @@ final class ProgressWatch {
   private final IndexNode index;
   private final IndexNode.Replica region;
   private final BooleanSupplier diskStalled;
+  private final BooleanSupplier diskFailing;
   private final KeyFreshness keys;
 
   /** The region's comes first. */
@@ -47,9 +48,10 @@ final class ProgressWatch {
   private volatile boolean lastinglyCutOff;
   private volatile List<String> unlinked = List.of();
 
-  ProgressWatch(IndexNode index, BooleanSupplier diskStalled) {
+  ProgressWatch(IndexNode index, BooleanSupplier diskStalled, BooleanSupplier diskFailing) {
     this.index = index;
     this.diskStalled = diskStalled;
+    this.diskFailing = diskFailing;
     region = index.replicas().getFirst();
     keys =
         new KeyFreshness(
@@ -100,6 +102,7 @@ final class ProgressWatch {
             .toList();
     return new Progress(
         diskStalled.getAsBoolean(),
+        diskFailing.getAsBoolean(),
         lastinglyCutOff,
         behind,
         unlinked,

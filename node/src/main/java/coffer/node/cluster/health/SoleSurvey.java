@@ -104,7 +104,9 @@ final class SoleSurvey implements Survey, LocalCopies.Listener {
     assign(map, absent);
     var censuses =
         local.censuses().stream().flatMap(one -> named.of(one, map, absent).stream()).toList();
-    var findings = local.findings(map, absent, censuses, Progress.ofDisk(local.isDiskStalled()));
+    var findings =
+        local.findings(
+            map, absent, censuses, Progress.ofDisk(local.isDiskStalled(), local.isDiskFailing()));
     var repair = local.repair(0);
     // The repair learns of a missed write long before the next count.
     if (wasRepairing.getAndSet(repair.missing() > 0) != (repair.missing() > 0)) {

@@ -1,20 +1,24 @@
 package coffer.node.cluster.health;
 
+import coffer.node.index.log.DiskFull;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether writes to the data folder hang, also while no client writes. A worker rewrites
- * and flushes one block of an unlinked file. Only that worker ever waits for the disk.
+ * Finds out whether writes to the data folder hang or fail, also while no client writes. A worker
+ * rewrites and flushes one block of an unlinked file. Only that worker ever waits for the disk.
  */
 final class TrialWrites implements AutoCloseable {
   static final Duration STALLED_AFTER = Duration.ofSeconds(5);
@@ -28,8 +32,10 @@ final class TrialWrites implements AutoCloseable {
   private final LongSupplier nanoTime;
   private volatile Optional<Worker> worker = Optional.empty();
 
-  /** Used only by the worker. */
-  private @Nullable FileChannel file;
+  private volatile boolean failing;
+
+  /** One file on each file system, by device. Used only by the worker. */
+  private final Map<Object, FileChannel> files = new HashMap<>();
 
   // Guarded by this.
   private boolean writing;
@@ -47,19 +53,26 @@ final class TrialWrites implements AutoCloseable {
   }
 
   void start(Workers workers) {
-    // A full or failing disk answers, and has conditions of its own.
+
     worker =
         Optional.of(
             workers
                 .every(PAUSE, "trial write to the data folder", () -> time(this::write))
                 .quietly()
-                .atStop(this::closeFile));
+                .atStop(this::closeFiles));
   }
 
   void time(Workers.Task write) throws Exception {
     setWriting(true);
     try {
       write.run();
+      failing = false;
+    } catch (IOException failed) {
+      // A full disk has a condition of its own.
+      failing = !DiskFull.in(failed);
+      // The next attempt takes new files, since only their blocks may be bad.
+      closeFiles();
+      throw failed;
     } finally {
       setWriting(false);
     }
@@ -78,28 +91,46 @@ final class TrialWrites implements AutoCloseable {
     return writing && nanoTime.getAsLong() - progressNanos >= STALLED_AFTER.toNanos();
   }
 
-  private void write() throws IOException {
-    if (file == null) {
-      // Java unlinks such a file as soon as it is open.
-      file =
-          FileChannel.open(
-              folder.resolve("probe"),
-              StandardOpenOption.CREATE,
-              StandardOpenOption.WRITE,
-              StandardOpenOption.DELETE_ON_CLOSE);
-    }
-    file.write(ByteBuffer.allocate(BLOCK_BYTES), 0);
-    file.force(false);
+  boolean isFailing() {
+    return failing;
   }
 
-  private void closeFile() {
-    try {
-      if (file != null) {
-        file.close();
-      }
-    } catch (IOException failed) {
-      // The file has no content that could be lost.
+  private void write() throws IOException {
+    if (files.isEmpty()) {
+      openFiles();
     }
+    for (var file : files.values()) {
+      file.write(ByteBuffer.allocate(BLOCK_BYTES), 0);
+      file.force(false);
+    }
+  }
+
+  /** The log and the index may each have a disk of their own. */
+  private void openFiles() throws IOException {
+    for (var part : List.of(folder, folder.resolve("raft"), folder.resolve("index"))) {
+      var device = Files.getAttribute(part, "unix:dev");
+      if (!files.containsKey(device)) {
+        // Java unlinks such a file as soon as it is open.
+        files.put(
+            device,
+            FileChannel.open(
+                part.resolve("probe"),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.DELETE_ON_CLOSE));
+      }
+    }
+  }
+
+  private void closeFiles() {
+    for (var file : files.values()) {
+      try {
+        file.close();
+      } catch (IOException failed) {
+        // The file has no content that could be lost.
+      }
+    }
+    files.clear();
   }
 
   /** Does not interrupt the worker, since that would wait for a write that hangs. */

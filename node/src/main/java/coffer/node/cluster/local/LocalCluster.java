@@ -1,6 +1,7 @@
 package coffer.node.cluster.local;
 
 import coffer.leniency.Strictness;
+import coffer.node.config.DataFolder;
 import coffer.node.config.StartException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -131,6 +132,7 @@ public final class LocalCluster {
     var options = strictness == Strictness.STRICT ? List.of("--strict") : List.<String>of();
     try {
       requireRunningIn(strictness);
+      nodes.forEach(node -> DataFolder.requireOwner(node.data()));
       for (var node : nodes) {
         Files.createDirectories(node.data());
         for (var drive : node.drives(layout.drives())) {

@@ -187,6 +187,13 @@ public record ClusterStatus(
     return with(ConditionKind.KEYS_STILL_NEEDED.of(doomed.objects(), summary), layout, backlogs);
   }
 
+  /** This status for a standalone node that was started for reading. */
+  public ClusterStatus asReadOnly() {
+    var summary =
+        "The store is on a read-only file system: it serves reads and refuses all writes.";
+    return with(ConditionKind.STORE_READ_ONLY.of(1, summary), layout, backlogs);
+  }
+
   /** This status with the backlogs of events, and the conditions that follow from them. */
   public ClusterStatus with(List<TargetBacklog> known) {
     return with(TargetBacklog.conditions(known), layout, known);

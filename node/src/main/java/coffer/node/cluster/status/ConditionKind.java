@@ -38,6 +38,14 @@ public enum ConditionKind {
       Severity.ERROR,
       "Check the disk or volume of the data folder, and whether its file system is frozen. The node"
           + " recovers when the disk does."),
+  DISK_FAILING(
+      Severity.ERROR,
+      "Check the disk of the data folder and the kernel's log. The node recovers when the disk"
+          + " does. If the file system stays read-only, restart a standalone node to back it up."),
+  STORE_READ_ONLY(
+      Severity.ERROR,
+      "Save the store with \"coffer backup\". Then repair or replace the disk, and restart the"
+          + " node."),
   DISK_FULL(
       Severity.ERROR,
       "Delete objects, enlarge the disk, or add drives or nodes. If deletes fail too, remove other"

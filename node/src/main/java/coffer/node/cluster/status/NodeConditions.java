@@ -101,6 +101,10 @@ final class NodeConditions {
                 reports.finding(found -> found.progress().diskStalled()),
                 "Writes to the data folder hang on %s."),
             about(
+                ConditionKind.DISK_FAILING,
+                reports.finding(found -> found.progress().diskFailing()),
+                "Writes to the data folder fail on %s."),
+            about(
                 ConditionKind.INDEX_DAMAGED,
                 reports.finding(Findings::indexDamaged),
                 "The index is damaged on %s, and no other replica has its rows."),

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
  * Whether a node's writes and replicas make progress; part of its {@link Findings}.
  *
  * @param diskStalled whether a write to its data folder hangs
+ * @param diskFailing whether writes to its data folder fail, though there is room
  * @param cutOff whether it has been {@linkplain Readiness#isCutOff cut off} for seconds
  * @param groupsBehind the groups whose leader it has not kept up with for seconds
  * @param unlinked ids of the nodes that have not both called it and answered it for seconds; absent
@@ -15,21 +16,22 @@ import org.jspecify.annotations.Nullable;
  */
 public record Progress(
     boolean diskStalled,
+    boolean diskFailing,
     boolean cutOff,
     List<String> groupsBehind,
     @Nullable List<String> unlinked,
     @Nullable KeyChange keyChange) {
 
   /** Stands in for the report of an earlier release. */
-  public static final Progress UNREPORTED = ofDisk(false);
+  public static final Progress UNREPORTED = ofDisk(false, false);
 
   public Progress {
     groupsBehind = List.copyOf(groupsBehind);
   }
 
   /** The progress of a node that has no peers to compare itself with. */
-  public static Progress ofDisk(boolean stalled) {
-    return new Progress(stalled, false, List.of(), null, null);
+  public static Progress ofDisk(boolean stalled, boolean failing) {
+    return new Progress(stalled, failing, false, List.of(), null, null);
   }
 
   public static Progress of(NodeStatus report) {

@@ -21,7 +21,11 @@ public final class StoreProbes {
   /** Whether besides enough drives and nodes take new objects. */
   public static boolean writable(ClusterStatus status) {
     return readable(status)
-        && lacks(status, ConditionKind.BELOW_MIN_REDUNDANCY, ConditionKind.HISTORIES_DIVERGED);
+        && lacks(
+            status,
+            ConditionKind.BELOW_MIN_REDUNDANCY,
+            ConditionKind.HISTORIES_DIVERGED,
+            ConditionKind.STORE_READ_ONLY);
   }
 
   /** The answer of {@code coffer ok-to-stop}; never yes for the only node. */

@@ -1,5 +1,6 @@
 package coffer.node.folder.mirror;
 
+import coffer.kms.rootkey.VitalFile;
 import coffer.kms.stage.Reason;
 import coffer.node.config.MirrorPaths;
 import coffer.node.config.StartException;
@@ -129,7 +130,7 @@ final class DriveThread {
 
   /** Deletes roster and lock, in a task. */
   boolean erase() throws IOException {
-    Files.deleteIfExists(MirrorPaths.roster(path));
+    VitalFile.delete(MirrorPaths.roster(path));
     return Files.deleteIfExists(lockFile());
   }
 

@@ -39,7 +39,7 @@ record Fork(String id) {
     var properties = new Properties();
     properties.setProperty("id", id);
     DurableFile.createFolders(drive);
-    CheckedProperties.write(drive.resolve(FILE), properties);
+    CheckedProperties.writeVital(drive.resolve(FILE), properties);
     return true;
   }
 }

@@ -16,6 +16,7 @@ final class HistoryGuard implements DriveGuard {
   private final Fork fork;
   private final Rosters rosters;
   private volatile Optional<Path> rival = Optional.empty();
+  private volatile boolean readOnly;
   private volatile Runnable onFreeze = () -> {};
 
   HistoryGuard(Fork fork, Rosters rosters) {
@@ -58,7 +59,11 @@ final class HistoryGuard implements DriveGuard {
 
   @Override
   public boolean isFrozen() {
-    return rival.isPresent();
+    return readOnly || rival.isPresent();
+  }
+
+  void freeze() {
+    readOnly = true;
   }
 
   /** The first drive that was found with another history. */

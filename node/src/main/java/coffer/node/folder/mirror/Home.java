@@ -45,7 +45,7 @@ public final class Home implements AutoCloseable {
   }
 
   /**
-   * Locks the node's drives, and chooses. Writes only the marks of a copy. Blocks.
+   * Locks the node's drives, and chooses. Writes only mended files and the marks of a copy. Blocks.
    *
    * @param failed folders in which this start has failed
    * @throws StartException when no folder is known to have all acknowledged writes
@@ -55,7 +55,20 @@ public final class Home implements AutoCloseable {
   }
 
   static Home choose(NodeSettings given, Set<Path> failed, DriveTimeouts timeouts) {
-    var drives = LockedDrives.of(given, failed, timeouts);
+    return among(LockedDrives.of(given, failed, timeouts), given);
+  }
+
+  /** As {@link #choose}, but takes a folder on a read-only file system if no other is current. */
+  public static Home chooseEvenIfReadOnly(NodeSettings settings, Set<Path> failed) {
+    var drives = LockedDrives.of(settings, failed, DriveTimeouts.USUAL);
+    if (drives.mayOnlyBeRead()) {
+      drives.close();
+      drives = LockedDrives.of(settings, failed, DriveTimeouts.USUAL, true);
+    }
+    return among(drives, settings);
+  }
+
+  private static Home among(LockedDrives drives, NodeSettings given) {
     try {
       var settings = drives.search().placed(given);
       var run = drives.choice().map(choice -> runOf(choice, settings));
@@ -129,6 +142,10 @@ public final class Home implements AutoCloseable {
       // Such as for a user who may not read the drives; the command says what it misses.
       return settings;
     }
+    return lastHome(settings, found);
+  }
+
+  private static NodeSettings lastHome(NodeSettings settings, RosterSearch.Result found) {
     if (found.drives().isEmpty() || found.isMember()) {
       return found.placed(settings);
     }
@@ -153,6 +170,16 @@ public final class Home implements AutoCloseable {
   /** What keeps the node from the drives of other copies and histories. */
   public DriveGuard guard() {
     return guard;
+  }
+
+  /** Keeps the node from writing, moving or deleting a piece on any drive. */
+  public void freeze() {
+    guard.freeze();
+  }
+
+  /** The folder that {@link #find} names as long as no start is recorded on the drives. */
+  public Path folderOfCommands() {
+    return lastHome(configured, drives.search()).data();
   }
 
   LockedDrives drives() {

@@ -2,10 +2,8 @@ package coffer.node.folder.mirror;
 
 import coffer.kms.rootkey.PrivateFile;
 import coffer.kms.rootkey.RootKeys;
-import coffer.node.config.RootCredentials;
-import coffer.node.config.StartException;
 import coffer.node.runtime.Folders;
-import coffer.node.storage.drive.KnownDrives;
+import coffer.node.runtime.mark.CheckedText;
 import coffer.store.checksum.Hashes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -97,7 +95,7 @@ final class KeyFiles {
     boolean changed = false;
     for (var name : changing) {
       var content = read(folder, name);
-      if (content.isPresent() && !has(name, content) && isIntact(folder, name)) {
+      if (content.isPresent() && !has(name, content) && isIntact(name, content.get())) {
         now.put(name, content.get());
         changed = true;
       }
@@ -114,15 +112,8 @@ final class KeyFiles {
     return new KeyFiles(now);
   }
 
-  private static boolean isIntact(Path folder, String name) {
-    try {
-      if (name.equals(DRIVES)) {
-        KnownDrives.paths(folder);
-      }
-      return !name.equals(CREDENTIALS) || RootCredentials.saved(folder).isPresent();
-    } catch (IOException | StartException damaged) {
-      return false;
-    }
+  private static boolean isIntact(String name, byte[] content) {
+    return !List.of(DRIVES, CREDENTIALS).contains(name) || CheckedText.isIntact(content);
   }
 
   private boolean has(String name, Optional<byte[]> content) {

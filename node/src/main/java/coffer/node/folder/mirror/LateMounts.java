@@ -27,7 +27,7 @@ public final class LateMounts {
     long deadline = System.nanoTime() + limit.toNanos();
     var told = "";
     while (System.nanoTime() - deadline < 0 && !Thread.currentThread().isInterrupted()) {
-      var awaited = awaited(RosterSearch.run(settings, DriveTimeouts.USUAL));
+      var awaited = awaited(RosterSearch.mending(settings, DriveTimeouts.USUAL));
       if (awaited.isEmpty()) {
         return;
       }

@@ -5,6 +5,7 @@ import coffer.node.config.ClusterSettings;
 import coffer.node.config.MirrorPaths;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
+import coffer.node.runtime.ReadOnlyMount;
 import coffer.node.storage.drive.DriveTimeouts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ record LockedDrives(
     Rosters rosters, List<Sighting> sightings, DriveTimeouts timeouts, RosterSearch.Result search)
     implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LockedDrives.class);
+  private static final String READ_ONLY = " is on a read-only file system";
 
   /**
    * Blocks.
@@ -35,12 +37,20 @@ record LockedDrives(
    * @throws StartException when another process uses a drive
    */
   static LockedDrives of(NodeSettings settings, Set<Path> failed, DriveTimeouts timeouts) {
+    return of(settings, failed, timeouts, false);
+  }
+
+  /**
+   * @param forReading whether folders on read-only file systems count as usable
+   */
+  static LockedDrives of(
+      NodeSettings settings, Set<Path> failed, DriveTimeouts timeouts, boolean forReading) {
     if (MirrorPaths.isMirror(settings.data())) {
       throw new StartException(
           "%s is a mirror: give the node's usual data folder and drives, and it finds the latest by itself"
               .formatted(settings.data()));
     }
-    var search = RosterSearch.run(settings, timeouts);
+    var search = RosterSearch.mending(settings, timeouts);
     var found = search.drives();
     if (search.isMember() || settings.cluster().flatMap(ClusterSettings::join).isPresent()) {
       var own = search.isMember() ? found : List.<RosterSearch.Found>of();
@@ -48,7 +58,9 @@ record LockedDrives(
           new Rosters(own, Optional.empty(), timeouts), List.of(), timeouts, search);
     }
     var answers = new LinkedHashMap<RosterSearch.Found, DriveThread.Answer<Optional<Sighting>>>();
-    found.forEach(each -> answers.put(each, each.drive().ask(() -> look(each, settings, failed))));
+    found.forEach(
+        each ->
+            answers.put(each, each.drive().ask(() -> look(each, settings, failed, forReading))));
     var sightings = new ArrayList<Sighting>();
     var locked = new ArrayList<RosterSearch.Found>();
     var inUse = new ArrayList<DriveThread>();
@@ -80,7 +92,11 @@ record LockedDrives(
 
   /** Empty if the drive is in use. */
   private static Optional<Sighting> look(
-      RosterSearch.Found found, NodeSettings settings, Set<Path> failed) throws IOException {
+      RosterSearch.Found found, NodeSettings settings, Set<Path> failed, boolean forReading)
+      throws IOException {
+    if (!forReading && ReadOnlyMount.holds(found.drive().path())) {
+      throw new IOException(found.drive().path() + READ_ONLY);
+    }
     if (!found.drive().lock()) {
       return Optional.empty();
     }
@@ -91,6 +107,14 @@ record LockedDrives(
         failed.contains(found.folder())
             ? Sighting.absent(path, file, "the start has failed in " + found.folder())
             : Sighting.of(path, file, settings.rootKey()));
+  }
+
+  /** Whether no folder can be run from, and a drive was passed over for being read-only. */
+  boolean mayOnlyBeRead() {
+    return sightings.stream()
+            .flatMap(each -> each.flaw().stream())
+            .anyMatch(flaw -> flaw.endsWith(READ_ONLY))
+        && !(Choice.of(sightings) instanceof Choice.Run run && run.home().flaw().isEmpty());
   }
 
   Optional<Choice> choice() {

@@ -57,7 +57,7 @@ record Occupant(
     var home = further.isPresent() ? MirrorPaths.mirror(path) : path;
     var places = places(home);
     var listed =
-        places.isEmpty()
+        places.isEmpty() || Files.notExists(home.resolve(KnownDrives.FILE))
             ? Instant.MIN
             : Files.getLastModifiedTime(home.resolve(KnownDrives.FILE)).toInstant();
     var named = new HashSet<>(places.values());

@@ -1,6 +1,6 @@
 package coffer.node.folder.mirror;
 
-import coffer.kms.durable.DurableFile;
+import coffer.kms.rootkey.VitalFile;
 import coffer.node.config.MirrorPaths;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -9,10 +9,10 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Optional;
@@ -75,11 +75,17 @@ record RosterFile(String drive, boolean isDataFolder, Roster roster) {
   }
 
   private static byte[] read(Path drive) throws IOException {
-    var bytes = new byte[2 * SLOT_BYTES];
-    try (var in = Files.newInputStream(MirrorPaths.roster(drive))) {
-      in.readNBytes(bytes, 0, bytes.length);
+    return Arrays.copyOf(
+        VitalFile.read(MirrorPaths.roster(drive), RosterFile::isIntact), 2 * SLOT_BYTES);
+  }
+
+  /** One slot is enough, since a crash may tear the other. */
+  private static boolean isIntact(byte[] content) {
+    try {
+      return content.length == 2 * SLOT_BYTES && slot(content, newerSlot(content)).isPresent();
+    } catch (IOException ofALaterRelease) {
+      return true;
     }
-    return bytes;
   }
 
   private static int newerSlot(byte[] bytes) throws IOException {
@@ -98,13 +104,18 @@ record RosterFile(String drive, boolean isDataFolder, Roster roster) {
   /** Writes a new file, durably. */
   void create(Path path) throws IOException {
     var slot = encoded();
-    DurableFile.replace(
+    VitalFile.write(
         MirrorPaths.roster(path),
         ByteBuffer.allocate(2 * SLOT_BYTES).put(0, slot).put(SLOT_BYTES, slot).array());
   }
 
   /** Replaces an earlier roster of the same drive, durably. */
   void update(Path path) throws IOException {
+    VitalFile.update(
+        MirrorPaths.roster(path), RosterFile::isIntact, true, () -> writeOlderSlot(path));
+  }
+
+  private void writeOlderSlot(Path path) throws IOException {
     var bytes = read(path);
     int newer = newerSlot(bytes);
     var before = slot(bytes, newer).orElseThrow(() -> new Damaged(path));

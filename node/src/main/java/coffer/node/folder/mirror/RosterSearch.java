@@ -1,15 +1,17 @@
 package coffer.node.folder.mirror;
 
+import coffer.kms.durable.FolderOwner;
+import coffer.kms.rootkey.VitalFile;
 import coffer.kms.stage.Reason;
 import coffer.node.config.DataFolder;
 import coffer.node.config.DriveFolders;
 import coffer.node.config.MirrorPaths;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
+import coffer.node.config.VitalFiles;
 import coffer.node.storage.drive.DriveTimeouts;
 import coffer.node.storage.drive.KnownDrives;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,11 +23,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
  * The search for a node's rosters: in its data folder, on the drives of its settings, and on those
- * that these rosters name. It writes nothing, and waits for each drive for a limited time.
+ * that these rosters name. It waits for each drive for a limited time.
  */
 final class RosterSearch {
   /** A drive with a roster. */
@@ -56,6 +60,7 @@ final class RosterSearch {
 
   private final NodeSettings settings;
   private final DriveTimeouts timeouts;
+  private final Consumer<Path> prepare;
   private final Map<Path, DriveThread> threads = new HashMap<>();
   private final Set<Path> asked = new HashSet<>();
   private final List<Found> all = new ArrayList<>();
@@ -63,26 +68,63 @@ final class RosterSearch {
   private final Set<Path> listed = new HashSet<>();
   private boolean isMember;
 
-  private RosterSearch(NodeSettings settings, DriveTimeouts timeouts) {
+  private RosterSearch(NodeSettings settings, DriveTimeouts timeouts, Consumer<Path> prepare) {
+    this.prepare = prepare;
     this.settings = settings;
     this.timeouts = timeouts;
   }
 
   /**
-   * Blocks.
+   * Writes nothing. Blocks.
    *
    * @throws StartException when it is unclear whose drives these are
    */
   static Result run(NodeSettings settings, DriveTimeouts timeouts) {
+    return run(settings, timeouts, _ -> {});
+  }
+
+  /**
+   * The search before a start or a change. It first mends the {@link VitalFiles} of each drive.
+   *
+   * @throws StartException also when root is about to write to the drives of another user
+   */
+  static Result mending(NodeSettings settings, DriveTimeouts timeouts) {
+    var objections = new CopyOnWriteArrayList<String>();
+    var result =
+        run(
+            settings,
+            timeouts,
+            drive -> {
+              var objection = FolderOwner.objection(drive);
+              if (objection.isEmpty()) {
+                VitalFiles.mend(drive);
+                VitalFiles.mend(MirrorPaths.mirror(drive));
+              } else if (drive.equals(settings.data().normalize())
+                  || settings.drives().contains(drive)) {
+                objections.add(objection.get());
+              }
+            });
+    if (!objections.isEmpty()) {
+      throw new StartException(objections.getFirst());
+    }
+    return result;
+  }
+
+  private static Result run(NodeSettings settings, DriveTimeouts timeouts, Consumer<Path> prepare) {
     var data = settings.data().normalize();
-    return settings.drives().isEmpty()
-            && Stream.of(
-                    MirrorPaths.roster(data),
-                    data.resolve(KnownDrives.FILE),
-                    data.resolve(Fork.FILE))
-                .noneMatch(Files::exists)
-        ? new Result(List.of(), false, Origin.of(List.of(data), List.of()))
-        : new RosterSearch(settings, timeouts).run();
+    if (settings.drives().isEmpty()
+        && Stream.of(
+                MirrorPaths.roster(data), data.resolve(KnownDrives.FILE), data.resolve(Fork.FILE))
+            .noneMatch(VitalFile::exists)) {
+      prepare.accept(data);
+      return new Result(List.of(), false, Origin.of(List.of(data), List.of()));
+    }
+    return new RosterSearch(settings, timeouts, prepare).run();
+  }
+
+  private Optional<Occupant> occupant(Path drive) throws IOException {
+    prepare.accept(drive);
+    return Occupant.of(drive);
   }
 
   private Result run() {
@@ -116,7 +158,7 @@ final class RosterSearch {
   }
 
   private Origin origin(List<Path> given) {
-    var found = new ArrayList<>(ask(given, Occupant::of).values());
+    var found = new ArrayList<>(ask(given, this::occupant).values());
     var nodes = found.stream().map(Occupant::node).toList();
     var node =
         found.stream()
@@ -152,7 +194,7 @@ final class RosterSearch {
                 });
         return Origin.of(given, found);
       }
-      found.addAll(ask(named, Occupant::of).values());
+      found.addAll(ask(named, this::occupant).values());
     }
   }
 
@@ -265,7 +307,7 @@ final class RosterSearch {
       if (drive.getKey().equals(data)) {
         throw new StartException(
             ("cannot tell whether the data folder %s is outdated: %s. Let this user read it, and"
-                    + " give all drives with --drive. Delete its file roster only if that is"
+                    + " give all drives with --drive. Delete its files roster* only if they are"
                     + " damaged, and no other drive is left")
                 .formatted(data, drive.getValue()));
       }

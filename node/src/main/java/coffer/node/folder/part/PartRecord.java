@@ -1,9 +1,10 @@
 package coffer.node.folder.part;
 
 import coffer.kms.durable.DurableFile;
+import coffer.kms.rootkey.VitalFile;
 import coffer.node.runtime.mark.TwoSlotFile;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -62,24 +63,37 @@ record PartRecord(Owner owner, Round round, Set<Part> parts, Set<Part> givenUp) 
   /** Empty if the folder has no record, or a damaged one. Writes nothing. */
   static Optional<PartRecord> in(Path folder) throws IOException {
     var path = folder.resolve(FILE);
-    if (!Files.exists(path)) {
+    if (!VitalFile.exists(path)) {
       return Optional.empty();
     }
-    try (var file = TwoSlotFile.open(path, NUMBERS)) {
-      if (!file.found()) {
-        return Optional.empty();
-      }
-      return Optional.of(
-          new PartRecord(
-              new Owner(id(file, 0), id(file, 2), file.number(4)),
-              new Round(file.number(5), file.number(6), file.number(7), file.number(8)),
-              parts(file.number(9)),
-              parts(file.number(10))));
+    try {
+      return TwoSlotFile.numbersIn(VitalFile.read(path, PartRecord::isIntact), NUMBERS)
+          .map(PartRecord::of);
+    } catch (NoSuchFileException onlyADamagedCopy) {
+      return Optional.empty();
     }
+  }
+
+  private static PartRecord of(long[] numbers) {
+    return new PartRecord(
+        new Owner(id(numbers, 0), id(numbers, 2), numbers[4]),
+        new Round(numbers[5], numbers[6], numbers[7], numbers[8]),
+        parts(numbers[9]),
+        parts(numbers[10]));
+  }
+
+  private static boolean isIntact(byte[] content) {
+    return TwoSlotFile.numbersIn(content, NUMBERS).isPresent();
   }
 
   /** Creates or replaces the record of a folder, durably. */
   void writeTo(Path folder) throws IOException {
+    // The copy is not flushed. If it is needed and outdated, the part counts as older, which is
+    // safe.
+    VitalFile.update(folder.resolve(FILE), PartRecord::isIntact, false, () -> writeSlot(folder));
+  }
+
+  private void writeSlot(Path folder) throws IOException {
     try (var file = TwoSlotFile.open(folder.resolve(FILE), NUMBERS)) {
       file.write(
           half(owner.store, 0),
@@ -106,9 +120,9 @@ record PartRecord(Owner owner, Round round, Set<Part> parts, Set<Part> givenUp) 
     return HexFormat.fromHexDigitsToLong(id, which * HALF, (which + 1) * HALF);
   }
 
-  private static String id(TwoSlotFile file, int first) {
+  private static String id(long[] numbers, int first) {
     var hex = HexFormat.of();
-    return hex.toHexDigits(file.number(first)) + hex.toHexDigits(file.number(first + 1));
+    return hex.toHexDigits(numbers[first]) + hex.toHexDigits(numbers[first + 1]);
   }
 
   private static long bits(Set<Part> parts) {

@@ -3,6 +3,7 @@ package coffer.node.folder.part;
 import coffer.kms.durable.DurableFile;
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.rootkey.RootKeySource;
+import coffer.kms.rootkey.VitalFile;
 import coffer.kms.stage.Reason;
 import coffer.node.config.DataFolder;
 import coffer.node.config.StartException;
@@ -10,7 +11,6 @@ import coffer.node.folder.part.PartRecord.Owner;
 import coffer.node.folder.part.PartRecord.Round;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -118,7 +118,7 @@ public final class StoreParts {
   /** Deletes the records of a folder whose parts are about to be replaced by another's. */
   public static void forget(Path data) throws IOException {
     for (var part : Part.values()) {
-      Files.deleteIfExists(part.in(data).resolve(PartRecord.FILE));
+      VitalFile.delete(part.in(data).resolve(PartRecord.FILE));
     }
   }
 
@@ -186,7 +186,7 @@ public final class StoreParts {
     Stream.of(parts).filter(survey::covers).forEach(kept::add);
     // One may have been replaced by a new folder.
     for (var part : parts) {
-      if (!Files.exists(part.in(data).resolve(PartRecord.FILE))) {
+      if (!VitalFile.exists(part.in(data).resolve(PartRecord.FILE))) {
         recorded.remove(part);
       }
     }
@@ -239,7 +239,7 @@ public final class StoreParts {
     level = false;
     for (var part : kept) {
       var file = part.in(data).resolve(PartRecord.FILE);
-      if (recorded.contains(part) && !Files.exists(file)) {
+      if (recorded.contains(part) && !VitalFile.exists(file)) {
         // Its disk has gone: the empty mount point must not pass for it.
         throw new NoSuchFileException(file.toString());
       }

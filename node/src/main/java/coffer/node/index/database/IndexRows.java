@@ -429,6 +429,21 @@ public final class IndexRows implements LogApplier, AutoCloseable {
     Worker.survive(database::reviewGarbage);
   }
 
+  /** Does one run of {@link SpaceReclaim}. Blocks. */
+  void reclaimSpace() {
+    boolean rewritten;
+    try (var use = database.use()) {
+      rewritten = new SpaceReclaim(use.database(), directory.toFile()::getUsableSpace).run();
+    } catch (RocksDBException e) {
+      health.found(e);
+      throw failed("cannot compact the index", e);
+    }
+    if (rewritten) {
+      // Mirrors take the smaller tables when the durable position advances.
+      persist();
+    }
+  }
+
   /** Begins an erasure of deleted values from the present files. */
   public TableErasure erasure(Waiter waiter) {
     return new TableErasure(database, directory, health, waiter);

@@ -43,8 +43,8 @@ final class RowDatabase implements AutoCloseable {
     RocksDB.loadLibrary();
   }
 
-  private RowDatabase(RocksDB rocks, Path directory, RowOptions options) {
-    compacting = !options.options().disableAutoCompactions();
+  private RowDatabase(RocksDB rocks, Path directory, RowOptions options, boolean compacting) {
+    this.compacting = compacting;
     this.rocks = rocks;
     this.directory = directory;
     this.options = options;
@@ -61,12 +61,15 @@ final class RowDatabase implements AutoCloseable {
       ManifestFile.verify(directory, 0);
     }
     var options = new RowOptions(cache, Machine.here());
-    options.options().setDisableAutoCompactions(!compacting);
+    options.options().setDisableAutoCompactions(!compacting || hasLinkedTables(directory));
     RowDatabase database;
     try {
       database =
           new RowDatabase(
-              RocksDB.open(options.options(), directory.toString()), directory, options);
+              RocksDB.open(options.options(), directory.toString()),
+              directory,
+              options,
+              compacting);
     } catch (RocksDBException failed) {
       options.close();
       throw failed;
@@ -102,7 +105,10 @@ final class RowDatabase implements AutoCloseable {
 
   /** This also makes RocksDB write a new file OPTIONS. */
   void setCompacting(boolean on) throws RocksDBException {
-    rocks.setOptions(MutableColumnFamilyOptions.builder().setDisableAutoCompactions(!on).build());
+    rocks.setOptions(
+        MutableColumnFamilyOptions.builder()
+            .setDisableAutoCompactions(!on || hasLinkedTables(directory))
+            .build());
     compacting = on;
   }
 
@@ -114,6 +120,10 @@ final class RowDatabase implements AutoCloseable {
     } catch (RocksDBException damagedOrReplaced) {
       ManifestFile.verify(directory, rocks.getLiveFiles(false).manifestFileSize);
     }
+  }
+
+  private static boolean hasLinkedTables(Path directory) {
+    return Files.exists(directory.resolve(RowOptions.NO_COMPACTIONS_FILE));
   }
 
   /** RocksDB refuses to open without one of its tables, but not without a blob file. */

@@ -67,6 +67,7 @@ public final class IndexGroup implements GroupReplica {
   private final WriteQueue arrivals = new WriteQueue();
   private final ActorRef<Command> actor;
   private final BooleanSupplier room;
+  private volatile Optional<String> writeRefusal = Optional.empty();
   private final Executor reader;
   private final AtomicInteger writing = new AtomicInteger();
   private final ReadLimiter reads = new ReadLimiter(WAITING_MAX);
@@ -172,12 +173,21 @@ public final class IndexGroup implements GroupReplica {
     };
   }
 
+  /** Fails all later writes with this sentence. */
+  public void refuseWrites(String reason) {
+    writeRefusal = Optional.of(reason);
+  }
+
   private RuntimeException notLeading() {
     return alone ? new StoreException(Failure.UNAVAILABLE) : new NotLeadingException();
   }
 
   /** Decides the call; if there are changes, completes once they are durable. */
   private CompletionStage<IndexReply> write(IndexCall.Write call, Optional<CallId> id) {
+    if (writeRefusal.isPresent()) {
+      return CompletableFuture.failedFuture(
+          new StoreException(Failure.UNAVAILABLE, writeRefusal.get()));
+    }
     if (!room.getAsBoolean()) {
       return CompletableFuture.failedFuture(
           new StoreException(Failure.UNAVAILABLE, "The disk is full."));

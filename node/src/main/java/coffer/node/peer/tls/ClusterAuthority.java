@@ -1,6 +1,7 @@
 package coffer.node.peer.tls;
 
 import coffer.kms.rootkey.RootKey;
+import coffer.kms.stage.Reason;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -323,19 +324,39 @@ public final class ClusterAuthority {
       String file, String commonName, Set<SubjectName> names, KeyPurposeId[] purposes) {
     Instant now = clock.instant();
     var current =
-        files
-            .read(file)
+        readUnlessDamaged(file)
             .filter(identity -> !identity.renewalDue(now))
             .filter(identity -> identity.chain().getLast().equals(certificate()))
-            .filter(identity -> SubjectName.of(identity.certificate()).equals(names))
+
             // A crash during a renewal leaves the new key beside the old certificate.
             .filter(
                 identity ->
                     identity.equals(verified.get(file))
-                        || AuthorityKey.belongsTo(identity.certificate(), identity.key()))
+                        || (isSignedHere(identity.certificate())
+                            && AuthorityKey.belongsTo(identity.certificate(), identity.key())))
+            .filter(identity -> SubjectName.of(identity.certificate()).equals(names))
             .orElseGet(() -> issue(file, commonName, names, purposes, now));
     verified.put(file, current);
     return current;
+  }
+
+  private Optional<TlsIdentity> readUnlessDamaged(String file) {
+    try {
+      return files.read(file);
+    } catch (TlsException damaged) {
+      LOG.warn("issuing a new certificate: {}", Reason.of(damaged));
+      return Optional.empty();
+    }
+  }
+
+  /** A certificate with a flipped bit may still be well-formed. */
+  private boolean isSignedHere(X509Certificate issued) {
+    try {
+      issued.verify(certificate().getPublicKey());
+      return true;
+    } catch (GeneralSecurityException damaged) {
+      return false;
+    }
   }
 
   private TlsIdentity issue(

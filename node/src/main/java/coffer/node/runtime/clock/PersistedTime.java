@@ -6,8 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The persistent record of the time that a node has witnessed: the file {@value #NAME} of the data
@@ -16,7 +14,7 @@ import org.slf4j.LoggerFactory;
  */
 final class PersistedTime implements AutoCloseable {
   static final String NAME = "clock";
-  private static final Logger LOG = LoggerFactory.getLogger(PersistedTime.class);
+
   private static final int NUMBERS = 4;
   private static final int DEPTH_MAX = 4;
 
@@ -36,11 +34,9 @@ final class PersistedTime implements AutoCloseable {
    * the latest change in the stores, or the clock's if there are none.
    */
   static PersistedTime open(Path folder, long clock) throws IOException {
-    var file = TwoSlotFile.open(folder.resolve(NAME), NUMBERS);
+    var file = TwoSlotFile.openOrReplace(folder.resolve(NAME), NUMBERS);
     try {
-      if (!file.found() && file.size() > 0) {
-        LOG.warn("the file {} is damaged: using the latest modification time of the stores", NAME);
-      }
+
       return new PersistedTime(
           file, file.found() ? file.number(0) : latestChange(folder).orElse(clock));
     } catch (IOException | RuntimeException failed) {

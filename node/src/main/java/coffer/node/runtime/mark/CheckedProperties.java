@@ -1,22 +1,15 @@
 package coffer.node.runtime.mark;
 
 import coffer.kms.durable.DurableFile;
+import coffer.kms.rootkey.VitalFile;
 import coffer.kms.stage.Reason;
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Properties;
-import java.util.zip.CRC32C;
 
-/**
- * A properties file with a checksum. Its last line is {@code # check=}, followed by the CRC32C of
- * the preceding lines in hex. Values are not escaped.
- */
+/** A properties file as {@link CheckedText}. Values are not escaped. */
 public final class CheckedProperties {
-  /** A comment for shells and for {@link Properties}. */
-  private static final String CHECK = "# check=";
 
   /** The file could be read, and is not what was written. */
   public static final class DamagedException extends IOException {
@@ -29,13 +22,11 @@ public final class CheckedProperties {
 
   private CheckedProperties() {}
 
+  /** Reads the file, or its {@link VitalFile} copy if it is missing or damaged. */
   public static Properties load(Path file) throws IOException {
-    var text = Files.readString(file);
-    var check = text.lastIndexOf(CHECK);
-    if (check < 0
-        || !text.substring(check).strip().equals(CHECK + checksum(text.substring(0, check)))) {
-      throw new DamagedException(file, "its checksum does not match");
-    }
+    var text =
+        CheckedText.decode(VitalFile.read(file, CheckedText::isIntact))
+            .orElseThrow(() -> new DamagedException(file, "its checksum does not match"));
     var properties = new Properties();
     try {
       properties.load(new StringReader(text));
@@ -45,15 +36,14 @@ public final class CheckedProperties {
     return properties;
   }
 
-  private static String checksum(String lines) {
-    var crc = new CRC32C();
-    crc.update(lines.getBytes(StandardCharsets.UTF_8));
-    return Long.toHexString(crc.getValue());
-  }
-
   /** Replaces the file atomically and durably. */
   public static void write(Path file, Properties properties) throws IOException {
     DurableFile.replace(file, encoded(properties));
+  }
+
+  /** As {@link #write}, and keeps a second copy. */
+  public static void writeVital(Path file, Properties properties) throws IOException {
+    VitalFile.write(file, encoded(properties));
   }
 
   private static byte[] encoded(Properties properties) {
@@ -63,8 +53,6 @@ public final class CheckedProperties {
         .forEach(
             name ->
                 text.append(name).append('=').append(properties.getProperty(name)).append('\n'));
-    var checksum = checksum(text.toString());
-    text.append(CHECK).append(checksum).append('\n');
-    return text.toString().getBytes(StandardCharsets.UTF_8);
+    return CheckedText.encode(text.toString());
   }
 }

@@ -1,5 +1,6 @@
 package coffer.node.runtime.mark;
 
+import coffer.kms.stage.Reason;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import org.slf4j.Logger;
@@ -18,6 +19,7 @@ public final class DelayedFsync implements AutoCloseable {
   private final String name;
   private volatile boolean due;
   private boolean closed;
+  private boolean failing;
 
   private DelayedFsync(String name, TwoSlotFile file) {
     this.name = name;
@@ -53,12 +55,25 @@ public final class DelayedFsync implements AutoCloseable {
       while (awaitDue()) {
         Thread.sleep(PAUSE_MS);
         due = false;
-        file.force(false);
+        sync();
       }
     } catch (InterruptedException | ClosedChannelException stopped) {
       // Closing syncs once more.
+    }
+  }
+
+  /** After a failure, the next write makes the block dirty again and brings another attempt. */
+  private void sync() throws ClosedChannelException {
+    try {
+      file.force(false);
+      failing = false;
+    } catch (ClosedChannelException stopped) {
+      throw stopped;
     } catch (IOException failed) {
-      LOG.error("cannot sync the watermark {} any more", name, failed);
+      if (!failing) {
+        LOG.error("cannot sync the watermark {}: {}", name, Reason.of(failed));
+      }
+      failing = true;
     }
   }
 

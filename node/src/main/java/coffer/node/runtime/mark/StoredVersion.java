@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,8 +112,9 @@ public enum StoredVersion {
       var size = Files.size(file);
       var read = Math.min(size, form == Form.PROPERTY ? PROPERTIES_BYTES_MAX : HEAD_BYTES);
       found = version(head(file, (int) read), size);
-    } catch (NoSuchFileException absent) {
-      // It may also have been removed just now by a running node.
+    } catch (AccessDeniedException denied) {
+      throw denied;
+    } catch (IOException absentOrUnreadable) {
       return;
     }
     if (found.isPresent() && found.getAsInt() > known) {
@@ -130,7 +131,10 @@ public enum StoredVersion {
       case LOG_HEADER -> {
         var text = text(head);
         var end = LOG_HEADER.length() + 1;
-        yield text.startsWith(LOG_HEADER) && text.length() >= end
+        // A single flipped bit is damage, which the reader of the log reports.
+        yield text.startsWith(LOG_HEADER)
+                && text.length() >= end
+                && Integer.bitCount(text.charAt(end - 1) ^ ('0' + known)) != 1
             ? number(text.substring(LOG_HEADER.length(), end))
             : OptionalInt.empty();
       }

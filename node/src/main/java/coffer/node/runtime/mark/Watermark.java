@@ -24,13 +24,13 @@ public final class Watermark implements AutoCloseable {
     this.sequence = file.number(0);
   }
 
-  /** Opens the file, or creates it with a watermark of 0. */
+  /**
+   * Opens the file. One that is missing or damaged begins at 0, which is always a true lower bound.
+   */
   public static Watermark open(Path path) throws IOException {
-    var file = TwoSlotFile.open(path, 1);
+    var file = TwoSlotFile.openOrReplace(path, 1);
     try {
-      if (!file.found() && file.size() > 0) {
-        throw new IOException("both slots of " + path.getFileName() + " are damaged");
-      }
+
       file.fill();
       return new Watermark(path, file);
     } catch (IOException | RuntimeException failed) {

@@ -24,7 +24,9 @@ public final class BlobCollector {
   private final RocksDB rocks;
   private final Path folder;
   private final long garbageBytesMin;
-  private int percent;
+  private double share;
+  private double forcedShare;
+  private boolean wasForced;
   private boolean forced;
 
   /**
@@ -45,28 +47,36 @@ public final class BlobCollector {
     return check();
   }
 
+  /** As {@link #force}, for the values in this share of the files, oldest first; 0 ends it. */
+  public synchronized void forceOldest(double oldestShare) throws RocksDBException {
+    forcedShare = oldestShare;
+    check();
+  }
+
   /** Turns the collection on or off, as the garbage is now; returns whether it is on. */
   public synchronized boolean check() throws RocksDBException {
     long bytes = rocks.getLongProperty("rocksdb.live-blob-file-size");
     long garbage = rocks.getLongProperty("rocksdb.live-blob-file-garbage-size");
     boolean due =
-        garbage >= garbageBytesMin && garbage > bytes * (percent > 0 ? END_RATIO : BEGIN_RATIO);
-    int wished = due ? percent(bytes, folder.toFile().getUsableSpace()) : 0;
-    if (forced) {
-      wished = 100;
+        garbage >= garbageBytesMin && garbage > bytes * (share > 0 ? END_RATIO : BEGIN_RATIO);
+    double wished = due ? percent(bytes, folder.toFile().getUsableSpace()) / 100.0 : 0;
+    boolean isForced = forced || forcedShare > 0;
+    if (isForced) {
+      wished = forced ? 1 : forcedShare;
     }
-    if (wished != percent) {
+    if (wished != share || isForced != wasForced) {
       rocks.setOptions(
           MutableColumnFamilyOptions.builder()
               .setEnableBlobGarbageCollection(wished > 0)
-              .setBlobGarbageCollectionAgeCutoff(wished / 100.0)
+              .setBlobGarbageCollectionAgeCutoff(wished)
               // With all files due, a threshold of 0 would start compactions without end.
-              .setBlobGarbageCollectionForceThreshold(forced ? 1 : 0)
+              .setBlobGarbageCollectionForceThreshold(isForced ? 1 : 0)
               .build());
-      percent = wished;
+      share = wished;
+      wasForced = isForced;
     }
 
-    return percent > 0;
+    return share > 0;
   }
 
   /** Old files go only when all their values are copied, which may take half of the free space. */

@@ -17,6 +17,11 @@ public final class RowOptions implements AutoCloseable {
   /** The size of blob files, and the least garbage in them that is collected. */
   public static final long BLOB_FILE_BYTES = 64L << 20;
 
+  /**
+   * A database with this file has links for tables, which a compaction would copy to its folder.
+   */
+  public static final String NO_COMPACTIONS_FILE = "no-compactions";
+
   /** Rows without ciphertext are shorter as a rule, so that listings read no blob files. */
   private static final int BLOB_BYTES_MIN = 1024;
 

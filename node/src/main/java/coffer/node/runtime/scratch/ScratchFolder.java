@@ -13,14 +13,14 @@ import java.util.UUID;
  * A private folder that is deleted at the end. Its process holds a lock in it, so that the next one
  * knows the folders of killed processes, and deletes them.
  */
-record ScratchFolder(Path path, FileChannel lock) implements AutoCloseable {
+public record ScratchFolder(Path path, FileChannel lock) implements AutoCloseable {
   private static final String PREFIX = "coffer-scratch-";
   private static final String LOCK = "lock";
 
   /** Trying a lock of this very process would release it: see fcntl(2). */
   private static final String OWN = PREFIX + UUID.randomUUID() + "-";
 
-  static ScratchFolder in(Path parent) throws IOException {
+  public static ScratchFolder in(Path parent) throws IOException {
     Files.createDirectories(parent);
     var path = Files.createTempDirectory(parent, OWN);
     // Gets its name once it is held, or another process could take the folder for abandoned.

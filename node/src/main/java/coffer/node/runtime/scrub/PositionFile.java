@@ -3,6 +3,7 @@ package coffer.node.runtime.scrub;
 import coffer.kms.durable.DurableFile;
 import coffer.kms.stage.Reason;
 import coffer.logfile.PinnedFolder;
+import coffer.node.runtime.mark.CheckedText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,7 +26,11 @@ record PositionFile(Path path, PinnedFolder folder) {
       return Optional.empty();
     }
     try (var in = Files.newInputStream(path)) {
-      var text = new String(in.readNBytes(BYTES_MAX), StandardCharsets.ISO_8859_1);
+      var content = in.readNBytes(BYTES_MAX);
+      // Releases before 0.5.0 wrote no checksum. Text with a wrong one does not parse.
+      var text =
+          CheckedText.decode(content)
+              .orElseGet(() -> new String(content, StandardCharsets.ISO_8859_1));
       return Optional.of(ScrubPosition.parse(text).orElseThrow(() -> new IOException("damaged")));
     } catch (IOException failed) {
       LOG.warn("cannot read {}, so the scrub starts over: {}", path, Reason.of(failed));
@@ -38,7 +43,7 @@ record PositionFile(Path path, PinnedFolder folder) {
       return;
     }
     try {
-      DurableFile.replace(path, position.text().getBytes(StandardCharsets.US_ASCII));
+      DurableFile.replace(path, CheckedText.encode(position.text()));
     } catch (IOException failed) {
       LOG.debug("cannot save the position of the scrub: {}", Reason.of(failed));
     }

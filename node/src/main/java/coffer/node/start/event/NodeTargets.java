@@ -45,7 +45,10 @@ public final class NodeTargets {
     stopWith.accept("webhooks", webhooks);
     webhooks.register(services.metrics());
     var tasks = workers.group();
-    tasks.every(REVIEW_INTERVAL, "review of webhooks", webhooks::review);
+    // A delivery that cannot be recorded would be repeated without end.
+    if (!index.isReadOnly()) {
+      tasks.every(REVIEW_INTERVAL, "review of webhooks", webhooks::review);
+    }
     stopWith.accept("review of webhooks", tasks);
     var iam = services.iam();
     iam.manageTargetsWith(

@@ -79,7 +79,10 @@ final class JournalMover implements AutoCloseable {
     due.set(false);
     try {
       while (store.write(
-          db -> moveOne(db) || compaction.compact(db, pending, store.isRoomScarce()))) {
+          db ->
+              moveOne(db)
+                  || compaction.compact(db, pending, store.isRoomScarce())
+                  || freeJournal())) {
         LOG.trace("looking for more to move or compact");
       }
     } catch (ChunkStoreException failed) {
@@ -107,6 +110,11 @@ final class JournalMover implements AutoCloseable {
     for (int files = store.use(_ -> packed.startEmptyFile()); files > 0; files--) {
       store.use(this::moveOne);
     }
+  }
+
+  /** A full disk takes no more chunks, so its journal file would never fill up and be moved. */
+  private boolean freeJournal() throws IOException {
+    return store.freeSpace().isFull() && packed.endFileIfMostlyDeleted();
   }
 
   /** As {@link Disk#eraseDeleted}. */

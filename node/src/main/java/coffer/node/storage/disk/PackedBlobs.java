@@ -38,6 +38,9 @@ final class PackedBlobs implements AutoCloseable {
   private static final long COMPACTED_BYTES_MIN = 64L << 20;
   private static final long COMPACTED_BYTES_MAX = 4L << 30;
 
+  /** Well below what a small disk must get back before it takes objects again. */
+  private static final long SCARCE_COMPACTED_BYTES = 4L << 20;
+
   final JournaledBlobs journaled = new JournaledBlobs();
 
   private final DeletedRecords deleted;
@@ -286,6 +289,15 @@ final class PackedBlobs implements AutoCloseable {
     return journal.full().size();
   }
 
+  /** Ends the current journal file if most of its chunks were deleted; returns whether it did. */
+  boolean endFileIfMostlyDeleted() throws IOException {
+    boolean mostlyDeleted = journal.currentRecords() > 2 * chunksIn(journal.currentFile()).size();
+    if (mostlyDeleted) {
+      journal.startEmptyFile();
+    }
+    return mostlyDeleted;
+  }
+
   /** The journal files that wait to be moved, oldest first. */
   List<Long> fullFiles() {
     return journal.full();
@@ -395,7 +407,7 @@ final class PackedBlobs implements AutoCloseable {
   /** Whether enough was deleted since the last compaction to look for garbage. */
   synchronized boolean compactionIsDue(ChunkDatabase db, boolean scarce) throws RocksDBException {
     var due =
-        deletedBytes >= (scarce ? COMPACTED_BYTES_MIN : COMPACTED_BYTES_MAX)
+        deletedBytes >= (scarce ? SCARCE_COMPACTED_BYTES : COMPACTED_BYTES_MAX)
             || (deletedBytes >= COMPACTED_BYTES_MIN
                 && deletedBytes
                     >= db.rocks.getLongProperty(db.gathered, "rocksdb.live-sst-files-size") / 50);

@@ -1,6 +1,6 @@
 package coffer.node.storage.disk;
 
-import coffer.kms.durable.DurableFile;
+import coffer.kms.rootkey.VitalFile;
 import coffer.node.runtime.mark.LaterVersionException;
 import coffer.node.runtime.mark.StoredVersion;
 import coffer.node.storage.ChunkStoreException;
@@ -48,13 +48,14 @@ final class StoreFormat {
     if (isNew) {
       requireEmpty(folder, database);
     } else if (Files.readString(file).equals(CURRENT)) {
+      VitalFile.protect(file);
       return;
     }
     if (!database.catalogue().isEmpty()) {
       database.discardCatalogue();
     }
     if (isNew || raises) {
-      DurableFile.replace(file, CURRENT.getBytes(StandardCharsets.US_ASCII));
+      VitalFile.write(file, CURRENT.getBytes(StandardCharsets.US_ASCII));
     }
     if (isNew) {
       database.catalogue().reached(new BuildStage.Complete());

@@ -80,6 +80,7 @@ record DriveFolder(Path path, boolean isData) {
     try (var files = Files.list(folder)) {
       return files
           .map(file -> String.valueOf(file.getFileName()))
+          .map(name -> name.replaceFirst("\\.copy(\\.partial)?$", ""))
           .filter(name -> !NO_CONTENT.contains(name) && !name.equals(DriveIdentity.FILE))
           .findAny();
     }

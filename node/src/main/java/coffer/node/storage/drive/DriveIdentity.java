@@ -52,6 +52,6 @@ public record DriveIdentity(String store, String node, String id) {
   void writeTo(Path folder) throws IOException {
     var properties = new Properties();
     properties.putAll(Map.of("version", VERSION, "store", store, "node", node, "drive", id));
-    CheckedProperties.write(folder.resolve(FILE), properties);
+    CheckedProperties.writeVital(folder.resolve(FILE), properties);
   }
 }

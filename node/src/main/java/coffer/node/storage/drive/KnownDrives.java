@@ -99,6 +99,6 @@ public final class KnownDrives {
               URLEncoder.encode(drive.path().toString(), StandardCharsets.UTF_8)
                   .replace("%2F", "/")));
     }
-    CheckedProperties.write(home.resolve(FILE), properties);
+    CheckedProperties.writeVital(home.resolve(FILE), properties);
   }
 }

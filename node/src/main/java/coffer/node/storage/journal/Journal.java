@@ -189,6 +189,16 @@ public final class Journal implements AutoCloseable {
     }
   }
 
+  /** The number of the file that takes new records. */
+  public synchronized long currentFile() {
+    return current.number();
+  }
+
+  /** The number of records in that file. */
+  public synchronized int currentRecords() {
+    return currentRecords;
+  }
+
   private static long sequence(long file, int offset) {
     return file << 32 | offset;
   }

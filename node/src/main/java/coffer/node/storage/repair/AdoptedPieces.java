@@ -1,12 +1,12 @@
 package coffer.node.storage.repair;
 
 import coffer.kms.durable.DurableFile;
+import coffer.node.runtime.mark.CheckedText;
 import coffer.node.runtime.pace.Throttle;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -53,7 +53,7 @@ public final class AdoptedPieces {
     if (Files.notExists(file)) {
       return Worker.DONE;
     }
-    var after = Optional.of(Files.readString(file, StandardCharsets.ISO_8859_1));
+    var after = Optional.of(lastVerified());
     long saved = System.nanoTime();
     // The pieces of a drive that is away would be passed over.
     while (local.drivesAbsent() == 0 && local.catalogue().complete()) {
@@ -69,10 +69,19 @@ public final class AdoptedPieces {
       after = Optional.of(page.getLast().name());
       Worker.recordPosition("piece " + after.get());
       if (System.nanoTime() - saved > SAVE_PAUSE.toNanos()) {
-        DurableFile.replace(file, after.get().getBytes(StandardCharsets.ISO_8859_1));
+        DurableFile.replace(file, CheckedText.encode(after.get() + "\n"));
         saved = System.nanoTime();
       }
     }
     return PAUSE;
+  }
+
+  /** A damaged position would leave pieces out, so the verification then starts over. */
+  private String lastVerified() {
+    try {
+      return CheckedText.decode(Files.readAllBytes(file)).orElse("").strip();
+    } catch (IOException unreadable) {
+      return "";
+    }
   }
 }

@@ -52,8 +52,8 @@ final class ReadinessTest {
 
   @Test
   void statusSaysWhyNodesAreNotReady() {
-    cluster.node("b").progress = Progress.ofDisk(true);
-    cluster.node("c").progress = new Progress(false, true, List.of("region"), null, null);
+    cluster.node("b").progress = Progress.ofDisk(true, false);
+    cluster.node("c").progress = new Progress(false, false, true, List.of("region"), null, null);
 
     assertEquals(
         List.of("DISK_STALLED 1", "NODES_CUT_OFF 1", "REPLICAS_BEHIND 1"), cluster.conditions());

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.kms.durable.DurableFile;
+import coffer.kms.rootkey.VitalFile;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.digest.Digests;
@@ -155,7 +156,7 @@ final class MirrorsTest extends MirrorsFixture {
       assertEquals(List.of(), store.current());
     }
     assertTrue(refusal(2).contains("each has writes"));
-    Files.delete(drive(0).resolve("roster"));
+    VitalFile.delete(drive(0).resolve("roster"));
     try (var store = open(2)) {
       assertTrue(store.has("b"));
       assertEquals(List.of(drive(0)), store.current());
@@ -304,6 +305,7 @@ final class MirrorsTest extends MirrorsFixture {
     createWith(2, "a");
     Folders.delete(drive(0));
     Files.write(drive(1).resolve("roster"), new byte[100]);
+    VitalFile.unprotect(drive(1).resolve("roster"));
     assertTrue(refusal(2).contains("may belong to one"));
   }
 
@@ -389,5 +391,16 @@ final class MirrorsTest extends MirrorsFixture {
       epochs.add(RosterFile.in(drive(1)).orElseThrow().roster().epoch());
     }
     assertEquals(Set.of(epoch - 1, epoch), Set.copyOf(epochs));
+  }
+
+  @Test
+  void lostRosterIsRestoredFromItsCopy() throws IOException {
+    createWith(2, "a");
+    Folders.delete(drive(1));
+    Files.delete(drive(0).resolve("roster"));
+    try (var store = open(2)) {
+      assertTrue(store.has("a"));
+    }
+    assertTrue(Files.exists(drive(0).resolve("roster")));
   }
 }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.rootkey.RootKeySource;
+import coffer.kms.rootkey.VitalFile;
 import coffer.node.config.DataFolder;
 import coffer.node.config.StartException;
 import coffer.worker.Workers;
@@ -182,6 +183,11 @@ final class StorePartsTest {
   void partWithoutReadableRecordIsFound() throws IOException {
     run(data);
     Files.write(record(data, Part.INDEX), new byte[700]);
+    run(data);
+    Files.delete(record(data, Part.INDEX));
+    run(data);
+    VitalFile.unprotect(record(data, Part.INDEX));
+    Files.write(record(data, Part.INDEX), new byte[700]);
     assertFlaw(Flaw.Damaged.class, Part.INDEX);
     Files.delete(record(data, Part.INDEX));
     assertFlaw(Flaw.Unrecorded.class, Part.INDEX);
@@ -210,7 +216,7 @@ final class StorePartsTest {
   void mountPointOfDiskThatHasGoneGetsNoRecord() throws IOException {
     var parts = started(data);
     parts.advance();
-    Files.delete(record(data, Part.CHUNKS));
+    VitalFile.delete(record(data, Part.CHUNKS));
     assertThrows(IOException.class, parts::advance);
     assertFalse(Files.exists(record(data, Part.CHUNKS)));
   }
@@ -235,7 +241,7 @@ final class StorePartsTest {
         assertThrows(
             StartException.class, () -> StoreParts.requireStoreOrNew(empty, Optional.of("id")));
     assertTrue(String.valueOf(known.getMessage()).contains("is empty"), known.getMessage());
-    Files.delete(data.resolve("identity"));
+    VitalFile.delete(data.resolve("identity"));
     assertThrows(StartException.class, () -> StoreParts.requireStoreOrNew(data, Optional.empty()));
   }
 

@@ -249,4 +249,20 @@ final class ClusterAuthorityTest {
     Arrays.fill(bytes, (byte) fill);
     return RootKey.copyOf(bytes);
   }
+
+  @Test
+  void damagedCertificateIsIssuedAgain() throws Exception {
+    var first = authorityAt(START).endpoint(List.of());
+    var file = folder.resolve("endpoint.pem");
+    var pem = Files.readAllBytes(file);
+    // This letter is in the signature, so the certificate stays well-formed.
+    int at = Files.readString(file).indexOf("-----END") - 12;
+    at -= Character.isWhitespace(pem[at]) ? 2 : 0;
+    pem[at] = (byte) (pem[at] == 'A' ? 'B' : 'A');
+    Files.write(file, pem);
+    var second = authorityAt(START).endpoint(List.of());
+    assertNotEquals(first.key(), second.key());
+    Files.delete(folder.resolve("endpoint.key"));
+    assertNotEquals(second.key(), authorityAt(START).endpoint(List.of()).key());
+  }
 }

@@ -1,7 +1,6 @@
 package coffer.node.runtime.mark;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,6 +41,8 @@ final class WatermarkTest {
     }
     bytes[512 + 20] ^= 1;
     Files.write(file, bytes);
-    assertThrows(IOException.class, () -> Watermark.open(file).close());
+    try (var mark = Watermark.open(file)) {
+      assertEquals(0, mark.sequence());
+    }
   }
 }

@@ -250,8 +250,9 @@ final class ScrubPassesTest {
   void damagedPositionBeginsAnew() throws Exception {
     steps(started(), 5);
     var file = folder.resolve("scrub-things");
-    assertEquals("1 50000 0 0 0 0 1767225600000 50000 1688400 n149\n", Files.readString(file));
-    Files.writeString(file, "1 50000 0 0 0 0 1767225600000 50000 1688400 n1");
+    var text = Files.readString(file);
+    assertTrue(text.startsWith("1 50000 0 0 0 0 1767225600000 50000 1688400 n149\n# check="), text);
+    Files.writeString(file, text.replace("n149", "n148"));
     read.clear();
     afterAPass();
   }

@@ -1,6 +1,7 @@
 package coffer.node.index.log.raft;
 
 import coffer.kms.durable.DurableFile;
+import coffer.kms.rootkey.VitalFile;
 import coffer.node.index.log.DamagedLogException;
 import coffer.node.index.log.LogApplier;
 import coffer.node.index.log.file.LogFiles;
@@ -159,7 +160,7 @@ public record RaftFolder(Path directory) {
       return;
     }
     // Deleted first, so that a crash leaves no replica that votes under the old id.
-    Files.deleteIfExists(directory.resolve(PEER));
+    VitalFile.delete(directory.resolve(PEER));
     DurableFile.forceFolder(directory);
     try (var files = Files.newDirectoryStream(directory)) {
       for (var file : files) {
