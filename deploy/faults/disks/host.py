@@ -51,7 +51,7 @@ class Host:
         allowed = ("PATH", "HOME", "JAVA_HOME", "COFFER_JAVA_HOME", "COFFER_JAVA_OPTS", "COFFER_LOG_LEVEL")
         environment = {name: os.environ[name] for name in allowed if name in os.environ} | {"IO_ERRORS": str(self.io_errors.file)}
         with other_end, self.log.open("a") as log:
-            self.process = subprocess.Popen(self.command, stdin=other_end, stdout=log, stderr=log, env=environment, cwd=self.folder)
+            self.process = subprocess.Popen(self.command, stdin=other_end.fileno(), stdout=log, stderr=log, env=environment)
 
     def kill(self) -> None:
         if self.process:
