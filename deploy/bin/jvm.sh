@@ -20,6 +20,9 @@ runtime=$node_files/runtime
 # A node's share of the memory on a laptop, in MiB. The sizes in jvm_options are for it.
 usual_share=2048
 
+# A node recognizes the errors of a disk by the C library's messages, so these must not be translated.
+export LANGUAGE=C
+
 # The collector suits a small heap of large, short-lived arrays.
 jvm_options=(
   --enable-native-access=ALL-UNNAMED

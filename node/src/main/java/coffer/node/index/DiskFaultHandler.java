@@ -3,9 +3,9 @@ package coffer.node.index;
 import coffer.kms.stage.Reason;
 import coffer.node.index.database.IndexRows;
 import coffer.node.index.database.RowDamage;
-import coffer.node.index.log.DiskFault;
 import coffer.node.index.log.DiskFull;
 import coffer.node.index.log.ReplicatedLog;
+import coffer.node.runtime.DiskErrors;
 import coffer.worker.Workers;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -98,7 +98,7 @@ final class DiskFaultHandler {
       // RocksDB resumes by itself after a compaction that ran out of space.
       groupRows
           .writeFailure()
-          .filter(failure -> RowDamage.in(failure) || DiskFault.in(failure))
+          .filter(failure -> RowDamage.in(failure) || DiskErrors.isFailedWrite(failure))
           .filter(failure -> !DiskFull.in(failure))
           .ifPresent(
               failure -> {

@@ -39,7 +39,7 @@ public final class LockFile implements AutoCloseable {
     try {
       return tryLock(file, false);
     } catch (IOException failed) {
-      if (!ReadOnlyMount.caused(failed)) {
+      if (!DiskErrors.isReadOnly(failed)) {
         throw failed;
       }
       return Files.exists(file) ? tryLock(file, true) : Optional.of(new LockFile(file));

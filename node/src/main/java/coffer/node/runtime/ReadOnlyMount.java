@@ -10,8 +10,6 @@ import java.util.List;
 
 /** Recognizes a file system that is mounted read-only, or that the kernel has closed to writes. */
 public final class ReadOnlyMount {
-  /** The text of EROFS in the C library. */
-  private static final String TEXT = "Read-only file system";
 
   /** Every folder of a store has one of these. None is locked, so closing it releases no lock. */
   private static final List<String> TRIAL_FILES = List.of("part", "identity", "drive", "roster");
@@ -32,11 +30,7 @@ public final class ReadOnlyMount {
       }
       return false;
     } catch (IOException failed) {
-      return caused(failed);
+      return DiskErrors.isReadOnly(failed);
     }
-  }
-
-  public static boolean caused(IOException failure) {
-    return String.valueOf(failure.getMessage()).contains(TEXT);
   }
 }

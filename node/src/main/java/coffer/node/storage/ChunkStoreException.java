@@ -1,6 +1,7 @@
 package coffer.node.storage;
 
 import coffer.kms.stage.Reason;
+import coffer.node.runtime.DiskErrors;
 import coffer.node.storage.journal.DamagedJournalException;
 import java.io.IOException;
 import org.rocksdb.RocksDBException;
@@ -42,9 +43,8 @@ public final class ChunkStoreException extends RuntimeException {
     if (cause instanceof DamagedJournalException) {
       return new ChunkStoreException(Kind.DAMAGED, cause);
     }
-    // Java reports a full disk only by this text.
-    var full = String.valueOf(cause.getMessage()).contains("No space left");
-    return new ChunkStoreException(full ? Kind.FULL : Kind.FAILED, cause);
+
+    return new ChunkStoreException(DiskErrors.isFull(cause) ? Kind.FULL : Kind.FAILED, cause);
   }
 
   /** As {@link #of(IOException)} for a read, where an unreadable sector is damage. */

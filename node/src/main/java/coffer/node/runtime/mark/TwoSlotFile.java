@@ -1,6 +1,6 @@
 package coffer.node.runtime.mark;
 
-import coffer.node.runtime.ReadOnlyMount;
+import coffer.node.runtime.DiskErrors;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
@@ -72,7 +72,7 @@ public final class TwoSlotFile implements AutoCloseable {
       return FileChannel.open(
           path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
     } catch (IOException failed) {
-      if (ReadOnlyMount.caused(failed)) {
+      if (DiskErrors.isReadOnly(failed)) {
         return FileChannel.open(path);
       }
       throw failed;

@@ -1,8 +1,8 @@
 package coffer.node.storage.disk;
 
 import coffer.kms.stage.Reason;
+import coffer.node.runtime.DiskErrors;
 import coffer.node.runtime.rocksdb.LogFile;
-import coffer.node.storage.DiskErrors;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;

@@ -2,7 +2,7 @@ package coffer.node.storage.disk;
 
 import coffer.kms.durable.DurableFile;
 import coffer.node.runtime.Folders;
-import coffer.node.storage.OpenMode;
+import coffer.node.storage.journal.OpenMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,13 +2,13 @@ package coffer.node.storage.disk;
 
 import coffer.kms.stage.Backoff;
 import coffer.kms.stage.Reason;
+import coffer.node.runtime.DiskErrors;
 import coffer.node.runtime.rocksdb.RowFiles;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
-import coffer.node.storage.DiskErrors;
-import coffer.node.storage.OpenMode;
 import coffer.node.storage.RetrySchedule;
 import coffer.node.storage.file.WriteTrial;
+import coffer.node.storage.journal.OpenMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,7 +68,9 @@ final class StoreRecovery {
    * Whether a failure to open a store is the disk's doing, and not that of permissions or a lock.
    */
   static boolean isFault(Exception failure) {
-    return DiskErrors.isIoError(failure) || DiskErrors.isReadOnly(failure) || isDamage(failure);
+    return DiskErrors.isIoError(failure)
+        || DiskErrors.isWriteProtected(failure)
+        || isDamage(failure);
   }
 
   private static boolean isDamage(Exception failure) {

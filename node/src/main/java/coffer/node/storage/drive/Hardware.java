@@ -1,6 +1,6 @@
 package coffer.node.storage.drive;
 
-import coffer.node.storage.DiskErrors;
+import coffer.node.runtime.DiskErrors;
 import coffer.node.storage.disk.Disk;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.node.storage.drive.DriveStatus.State;
@@ -44,7 +44,8 @@ class Hardware {
     if (DiskErrors.isShortage(failure)) {
       return Optional.empty();
     }
-    boolean refused = failure instanceof AccessDeniedException || DiskErrors.isReadOnly(failure);
+    boolean refused =
+        failure instanceof AccessDeniedException || DiskErrors.isWriteProtected(failure);
     return Optional.of(refused ? State.READ_ONLY : State.FAILING);
   }
 }

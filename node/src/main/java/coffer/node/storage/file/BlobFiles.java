@@ -2,11 +2,11 @@ package coffer.node.storage.file;
 
 import coffer.kms.durable.DurableFile;
 import coffer.kms.stage.Reason;
+import coffer.node.runtime.DiskErrors;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
-import coffer.node.storage.DiskErrors;
 import coffer.node.storage.ShardSums;
 import coffer.node.storage.StoredRange;
 import coffer.node.storage.file.BlobFooter.Form;
@@ -77,7 +77,7 @@ public final class BlobFiles {
       try {
         files.completeOrDelete(left);
       } catch (IOException failed) {
-        if (!DiskErrors.isIoError(failed) && !DiskErrors.isReadOnly(failed)) {
+        if (!DiskErrors.isIoError(failed) && !DiskErrors.isWriteProtected(failed)) {
           throw failed;
         }
         LOG.debug("{} is left to the next start: {}", left, Reason.of(failed));

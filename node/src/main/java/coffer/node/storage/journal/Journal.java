@@ -2,7 +2,6 @@ package coffer.node.storage.journal;
 
 import coffer.kms.durable.DurableFile;
 import coffer.node.runtime.mark.Watermark;
-import coffer.node.storage.OpenMode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package coffer.node.storage.journal;
 
 import coffer.kms.stage.Reason;
-import coffer.node.storage.DiskErrors;
+import coffer.node.runtime.DiskErrors;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;

@@ -124,6 +124,8 @@ final class CatalogueAuditTest {
     }
     Files.move(folder.resolve("db"), folder.resolve("db.after"));
     Files.move(folder.resolve("db.before"), folder.resolve("db"));
+    // Closing has synced the log, which a power cut does not.
+    Files.delete(folder.resolve("watermark"));
     try (var store = ChunkStore.open(folder, LATER)) {
       blobs.assertIn(store);
     }

@@ -3,8 +3,8 @@ package coffer.node.index.log.file;
 import coffer.kms.durable.DurableFile;
 import coffer.kms.stage.Reason;
 import coffer.node.index.log.DamagedLogException;
-import coffer.node.index.log.DiskFault;
 import coffer.node.index.log.LogPosition;
+import coffer.node.runtime.DiskErrors;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.StringReader;
@@ -157,7 +157,7 @@ public final class LogFiles {
     try {
       return reading.of(file);
     } catch (IOException failed) {
-      if (DiskFault.isIoError(failed)) {
+      if (DiskErrors.isIoError(failed)) {
         throw new DamagedLogException(file + " cannot be read: " + Reason.of(failed));
       }
       throw failed;

@@ -2,7 +2,6 @@ package coffer.node.index.log.raft;
 
 import coffer.kms.stage.Timeouts;
 import coffer.node.index.log.CatchUp;
-import coffer.node.index.log.DiskFault;
 import coffer.node.index.log.DiskFull;
 import coffer.node.index.log.Doubts;
 import coffer.node.index.log.LogGate;
@@ -13,6 +12,7 @@ import coffer.node.index.log.ProposalException;
 import coffer.node.index.log.ReplicatedLog;
 import coffer.node.index.log.VoterTerm;
 import coffer.node.index.log.VoterTerms;
+import coffer.node.runtime.DiskErrors;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -300,7 +300,7 @@ public final class RatisLog implements ReplicatedLog {
 
   @Override
   public boolean stoppedByDisk() {
-    return broken.isCompletedExceptionally() && DiskFault.in(broken.exceptionNow());
+    return broken.isCompletedExceptionally() && DiskErrors.isFailedWrite(broken.exceptionNow());
   }
 
   /** Fails pending proposals and all later ones. */

@@ -1,12 +1,12 @@
 package coffer.node.index.log.raft;
 
 import coffer.node.index.log.CatchUp;
-import coffer.node.index.log.DiskFault;
 import coffer.node.index.log.LogApplier;
 import coffer.node.index.log.LogGroup;
 import coffer.node.index.log.LogPosition;
 import coffer.node.index.log.ReplicatedLog.Leadership;
 import coffer.node.index.log.file.LogWatermark;
+import coffer.node.runtime.DiskErrors;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -165,7 +165,7 @@ final class RatisStateMachine extends BaseStateMachine {
 
   /** RocksDB recovers from a failed flush of its memtables only when it is reopened. */
   private void stopAtDiskFault(RuntimeException cause) {
-    if (DiskFault.in(cause)) {
+    if (DiskErrors.isFailedWrite(cause)) {
       log.failed(cause);
     }
   }

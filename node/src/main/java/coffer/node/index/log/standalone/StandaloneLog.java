@@ -2,7 +2,6 @@ package coffer.node.index.log.standalone;
 
 import coffer.kms.durable.DurableFile;
 import coffer.node.index.log.DamagedLogException;
-import coffer.node.index.log.DiskFault;
 import coffer.node.index.log.DiskFull;
 import coffer.node.index.log.LogApplier;
 import coffer.node.index.log.LogMembers;
@@ -17,6 +16,7 @@ import coffer.node.index.log.file.SegmentFile;
 import coffer.node.index.log.file.SegmentWriter;
 import coffer.node.index.log.raft.RaftFolder;
 import coffer.node.index.log.raft.RatisEntry;
+import coffer.node.runtime.DiskErrors;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -317,7 +317,7 @@ public final class StandaloneLog implements ReplicatedLog, AutoCloseable {
   @Override
   public boolean stoppedByDisk() {
     var cause = broken;
-    return !fenced && cause != null && DiskFault.in(cause);
+    return !fenced && cause != null && DiskErrors.isFailedWrite(cause);
   }
 
   @Override

@@ -1,9 +1,9 @@
 package coffer.node.index.log.standalone;
 
-import coffer.node.index.log.DiskFault;
 import coffer.node.index.log.LogApplier;
 import coffer.node.index.log.file.SegmentWriter;
 import coffer.node.index.log.raft.RatisSettings;
+import coffer.node.runtime.DiskErrors;
 import java.io.IOException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +69,7 @@ final class StandaloneSnapshots implements AutoCloseable {
       return true;
     } catch (IOException | RuntimeException failed) {
       LOG.error("cannot flush the state of {}; its log keeps growing", group, failed);
-      if (DiskFault.in(failed)) {
+      if (DiskErrors.isFailedWrite(failed)) {
         // RocksDB recovers from a failed flush of its memtables only when it is reopened.
         onDiskFault.accept(failed);
       }

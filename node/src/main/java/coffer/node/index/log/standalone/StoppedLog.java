@@ -2,13 +2,13 @@ package coffer.node.index.log.standalone;
 
 import coffer.kms.durable.DurableFile;
 import coffer.node.index.log.DamagedLogException;
-import coffer.node.index.log.DiskFault;
 import coffer.node.index.log.LogPosition;
 import coffer.node.index.log.file.LogFiles;
 import coffer.node.index.log.file.LogWatermark;
 import coffer.node.index.log.file.SegmentWriter;
 import coffer.node.index.log.raft.RaftFolder;
 import coffer.node.index.log.raft.SegmentEntries;
+import coffer.node.runtime.DiskErrors;
 import coffer.node.runtime.Folders;
 import coffer.node.runtime.mark.TwoSlotFile;
 import java.io.IOException;
@@ -53,7 +53,7 @@ public record StoppedLog(Path raft, String group) {
           ? Optional.of(new LogPosition(mark.number(0), mark.number(1)))
           : Optional.empty();
     } catch (IOException failed) {
-      if (DiskFault.isIoError(failed)) {
+      if (DiskErrors.isIoError(failed)) {
         return Optional.empty();
       }
       throw failed;

@@ -1,4 +1,4 @@
-package coffer.node.storage;
+package coffer.node.storage.journal;
 
 /** How the files of a chunk store are opened. */
 public enum OpenMode {
