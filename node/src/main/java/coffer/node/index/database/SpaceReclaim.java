@@ -77,7 +77,7 @@ public final class SpaceReclaim {
     double liveShare = Math.max(0, 1 - (double) deletions / Math.max(1, values));
     // A compaction that fills the disk would stop the index, and with it further deletions.
     long spareBytes =
-        freeBytes.getAsLong() * 3 / 4 - Math.min((long) (liveShare * tableBytes), 2 * STEP_BYTES);
+        freeBytes.getAsLong() * 2 / 3 - Math.min((long) (liveShare * tableBytes), 2 * STEP_BYTES);
     if (!database.isCompacting() || spareBytes <= 0 || !(dropsRows || hasBlobGarbage())) {
       return false;
     }

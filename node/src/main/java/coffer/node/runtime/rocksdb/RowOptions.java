@@ -52,6 +52,9 @@ public final class RowOptions implements AutoCloseable {
             .setSkipStatsUpdateOnDbOpen(true)
             .setMaxBackgroundJobs(machine.backgroundJobs())
             .setBytesPerSync(1 << 20)
+            // Each new table would take 70 MiB in advance, which is the whole reserve of a small
+            // disk.
+            .setAllowFAllocate(false)
             .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
             .setKeepLogFileNum(2)
             .setEnableBlobFiles(true)
