@@ -32,6 +32,9 @@ final class TableBlock {
   /** Trying each bit takes time that grows with the square of the length. */
   private static final int CORRECTED_BYTES_MAX = 24 << 10;
 
+  /** So many zeros in a row are a lost sector, for which no bit needs to be tried. */
+  private static final int LOST_SECTOR_BYTES = 512;
+
   /** The upper bits of the number of restart points are flags. */
   private static final int RESTART_COUNT_MASK = 0x0fff_ffff;
 
@@ -67,6 +70,9 @@ final class TableBlock {
       return Optional.empty();
     }
     var bytes = file.read(start, (int) (end - start));
+    if (hasLostSector(bytes)) {
+      return Optional.empty();
+    }
     for (int bit = 0; bit < 8 * bytes.length; bit++) {
       bytes[bit / 8] ^= (byte) (1 << (bit % 8));
       if (salt(start, bytes) == salt) {
@@ -78,6 +84,14 @@ final class TableBlock {
       bytes[bit / 8] ^= (byte) (1 << (bit % 8));
     }
     return Optional.empty();
+  }
+
+  private static boolean hasLostSector(byte[] bytes) {
+    int zeros = 0;
+    for (int at = 0; at < bytes.length && zeros < LOST_SECTOR_BYTES; at++) {
+      zeros = bytes[at] == 0 ? zeros + 1 : 0;
+    }
+    return zeros == LOST_SECTOR_BYTES;
   }
 
   private record Shape(int entryBytes, int allBytes) {}
