@@ -168,7 +168,7 @@ public enum Sabotage {
     DISABLED_KEYS("a disabled KMS key opens and makes nothing"),
     REPLICAS("replicas are byte-identical"),
     ERRORS("after healing the SDK's retries hide every error"),
-    /** Nodes that have lost acknowledged writes notice this and do not serve. */
+    /** Nodes that have lost acknowledged writes notice this and do not become healthy. */
     HEALING("the cluster heals");
 
     private final String finding;

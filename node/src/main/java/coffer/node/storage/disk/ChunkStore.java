@@ -235,18 +235,21 @@ final class ChunkStore implements AutoCloseable {
   void delete(List<BlobId> blobs) {
     use(
         db -> {
-          if (contents.mode() == OpenMode.READ) {
-            requireWritable();
-          }
           var small = new ArrayList<BlobId>();
           for (var blob : blobs) {
             switch (blob.lane()) {
               case PACKED -> small.add(blob);
-              case LARGE -> shelved.change(db, blob, () -> BlobTables.delete(db, blob));
+              case LARGE -> {
+                requireOpenForWriting();
+                shelved.change(db, blob, () -> BlobTables.delete(db, blob));
+              }
               case FILE -> shelved.change(db, blob, () -> files.delete(blob));
             }
           }
-          packed().delete(db, small);
+          if (!small.isEmpty()) {
+            requireOpenForWriting();
+            packed().delete(db, small);
+          }
           return blobs;
         });
   }
@@ -325,7 +328,11 @@ final class ChunkStore implements AutoCloseable {
         write(
             db -> {
               packed().leaveDeletedFile();
-              db.syncIfWritten();
+              // On a disk that is full to the last block, a failed sync would only hinder
+              // deletions.
+              if (freeSpace.forChanges()) {
+                db.syncIfWritten();
+              }
               return db;
             });
         setAside.retry(this);
@@ -392,6 +399,12 @@ final class ChunkStore implements AutoCloseable {
   private void requireNotClosing() {
     if (closing) {
       throw new ChunkStoreException(Kind.CLOSED, "the chunk store is closed");
+    }
+  }
+
+  private void requireOpenForWriting() {
+    if (contents.mode() == OpenMode.READ) {
+      requireWritable();
     }
   }
 

@@ -66,7 +66,7 @@ final class SetAsideFiles {
     schedule.postpone();
     try {
       for (var file : Folders.list(folder)) {
-        if (restoreFrom(file, store) || isExpired(file)) {
+        if (restoreFrom(file, store)) {
           Files.delete(file);
         }
       }
@@ -80,8 +80,10 @@ final class SetAsideFiles {
     return linked.toInstant().plus(RETENTION).isBefore(clock.instant());
   }
 
-  /** Returns whether the store now has everything that is in the file. */
-  private static boolean restoreFrom(Path file, ChunkStore store) {
+  /**
+   * Returns whether the file may go: the store has all of it, or it has been damaged for too long.
+   */
+  private boolean restoreFrom(Path file, ChunkStore store) throws IOException {
     var restoration = new Restoration(store);
     try {
       if (isTable(file)) {
@@ -95,7 +97,7 @@ final class SetAsideFiles {
       return restoration.complete;
     } catch (IOException | RocksDBException failed) {
       LOG.debug("{} is still damaged: {}", file, Reason.of(failed));
-      return false;
+      return isExpired(file);
     } finally {
       if (restoration.blobs > 0) {
         store.recovery().piecesChanged();
