@@ -1,25 +1,13 @@
 package coffer.node.runtime.rocksdb;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.IntStream;
-import java.util.zip.CRC32C;
 import org.rocksdb.RocksDBException;
 
-/**
- * Checks RocksDB's manifest, because RocksDB can loop for ever on a damaged one. The file consists
- * of blocks of 32 KiB, and each record has a masked CRC-32C (4), a length (2), a type (1) and its
- * content.
- */
+/** Checks RocksDB's manifest, because RocksDB can loop for ever on a damaged one. */
 public final class ManifestFile {
-  private static final int BLOCK_BYTES = 32 << 10;
-  private static final int HEADER_BYTES = 7;
-
-  private static final int TYPE_MAX = 4;
 
   private enum State {
     INTACT,
@@ -61,42 +49,11 @@ public final class ManifestFile {
     if (!name.matches("MANIFEST-[0-9]+\n") || Files.size(folder.resolve(name.strip())) < bytesMin) {
       return State.DAMAGED;
     }
-    try (var in = Files.newInputStream(folder.resolve(name.strip()))) {
-      var state = State.INTACT;
-      byte[] block;
-      do {
-        block = in.readNBytes(BLOCK_BYTES);
-        if (state == State.INTACT) {
-          state = state(block);
-        } else if (!isZeroFrom(0, block)) {
-          return State.DAMAGED;
-        }
-      } while (block.length == BLOCK_BYTES);
-      return state;
+    var manifest = folder.resolve(name.strip());
+    var records = LogFile.check(manifest);
+    if (!records.endsCleanly()) {
+      return State.DAMAGED;
     }
-  }
-
-  private static State state(byte[] block) {
-    var fields = ByteBuffer.wrap(block).order(ByteOrder.LITTLE_ENDIAN);
-    int at = 0;
-    while (at + HEADER_BYTES <= block.length) {
-      int length = fields.getChar(at + Integer.BYTES);
-      int type = block[at + HEADER_BYTES - 1];
-      int end = at + HEADER_BYTES + length;
-      if (end > block.length) {
-        return end <= BLOCK_BYTES && type > 0 && type <= TYPE_MAX ? State.TORN : State.DAMAGED;
-      }
-      var crc = new CRC32C();
-      crc.update(block, at + HEADER_BYTES - 1, 1 + length);
-      if (BlobFile.masked(crc) != fields.getInt(at)) {
-        return isZeroFrom(at, block) ? State.TORN : State.DAMAGED;
-      }
-      at = end;
-    }
-    return at == block.length || block.length == BLOCK_BYTES ? State.INTACT : State.TORN;
-  }
-
-  private static boolean isZeroFrom(int start, byte[] block) {
-    return IntStream.range(start, block.length).allMatch(at -> block[at] == 0);
+    return records.intactBytes() == Files.size(manifest) ? State.INTACT : State.TORN;
   }
 }
