@@ -6,12 +6,10 @@ import coffer.node.index.database.RowDamage;
 import coffer.node.index.log.DiskFull;
 import coffer.node.index.log.ReplicatedLog;
 import coffer.node.runtime.DiskErrors;
+import coffer.node.runtime.Folders;
 import coffer.worker.Workers;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,8 +27,6 @@ final class DiskFaultHandler {
 
   /** Leaves a node with mirrors the time to turn to one, and slows down a loop of restarts. */
   static final int TRIALS = 5;
-
-  private static final int TRIAL_BYTES = 4096;
 
   private final Map<String, ? extends ReplicatedLog> logs;
   private final Map<String, IndexRows> rows;
@@ -109,14 +105,8 @@ final class DiskFaultHandler {
   }
 
   private static boolean takesWrites(Path folder) {
-    try (var file =
-        FileChannel.open(
-            folder.resolve("probe"),
-            StandardOpenOption.CREATE,
-            StandardOpenOption.WRITE,
-            StandardOpenOption.DELETE_ON_CLOSE)) {
-      file.write(ByteBuffer.allocate(TRIAL_BYTES));
-      file.force(true);
+    try {
+      Folders.probe(folder);
       return true;
     } catch (IOException failed) {
       return false;

@@ -2,14 +2,19 @@ package coffer.node.runtime;
 
 import coffer.kms.durable.DurableFile;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 
 /** Operations on folders. None of them syncs a folder. */
 public final class Folders {
+  private static final int PROBE_BYTES = 4096;
+
   private Folders() {}
 
   /** The files and folders in a folder, by name; none if it does not exist. */
@@ -30,6 +35,19 @@ public final class Folders {
       }
     }
     Files.deleteIfExists(tree);
+  }
+
+  /** Creates, writes and flushes a file in the folder; none remains. */
+  public static void probe(Path folder) throws IOException {
+    try (var file =
+        FileChannel.open(
+            folder.resolve("probe"),
+            StandardOpenOption.CREATE,
+            StandardOpenOption.WRITE,
+            StandardOpenOption.DELETE_ON_CLOSE)) {
+      file.write(ByteBuffer.allocate(PROBE_BYTES));
+      file.force(false);
+    }
   }
 
   /** Gives a file that never changes a second name; copies it where there are no hard links. */

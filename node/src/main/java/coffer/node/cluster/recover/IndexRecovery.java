@@ -79,7 +79,8 @@ final class IndexRecovery {
       for (var group :
           StoppedIndex.recoveries(
               folder.path(), settings.zone(), new FolderBinding(rootKey, folder.path()))) {
-        var damage = group.exists() ? group.findDamage() : Optional.<String>empty();
+        boolean checked = parts.flaws().isEmpty() ? !group.isAbsent() : group.exists();
+        var damage = checked ? group.findDamage() : Optional.<String>empty();
         if (damage.isPresent()) {
           operator.tell(damage.get());
           damaged.add(group);

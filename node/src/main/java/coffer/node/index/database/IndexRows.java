@@ -317,6 +317,7 @@ public final class IndexRows implements LogApplier, AutoCloseable {
   public void checkpoint(Path folder) throws IOException {
     try {
       despiteDamage(open -> open.checkpoint(folder));
+      RowDatabase.dropUnreadableOptions(folder);
     } catch (RocksDBException e) {
       throw new IOException("cannot save the index in " + folder + ": " + Reason.of(e), e);
     }

@@ -225,6 +225,19 @@ final class RowDatabase implements AutoCloseable {
     }
   }
 
+  /** A checkpoint opens without its file OPTIONS, which must not keep it from being copied. */
+  static void dropUnreadableOptions(Path checkpoint) throws IOException {
+    try (var files = Files.newDirectoryStream(checkpoint, "OPTIONS-*")) {
+      for (var file : files) {
+        try {
+          Files.readAllBytes(file);
+        } catch (IOException unreadable) {
+          Files.delete(file);
+        }
+      }
+    }
+  }
+
   @Override
   public synchronized void close() {
     rocks.close();

@@ -9,6 +9,7 @@ import coffer.node.index.log.LogPosition;
 import coffer.node.index.log.standalone.StoppedLog;
 import coffer.node.runtime.Folders;
 import coffer.node.runtime.rocksdb.DamagedDatabase;
+import coffer.node.runtime.rocksdb.RowFiles;
 import coffer.node.runtime.scratch.Scratch;
 import java.io.Closeable;
 import java.io.IOException;
@@ -45,6 +46,11 @@ public final class GroupRecovery implements Closeable {
   /** Whether both the log and the database have a folder. */
   public boolean exists() {
     return log.exists() && Files.isDirectory(database);
+  }
+
+  /** Whether neither has one, as before the first start. */
+  public boolean isAbsent() {
+    return !log.exists() && Files.notExists(database);
   }
 
   /** Reads all files, and describes the first damage. It changes no more than a start does. */
@@ -89,16 +95,25 @@ public final class GroupRecovery implements Closeable {
         if (position.index() > 0
             && intactTables.isEmpty()
             && !DamagedDatabase.listsAllTables(view)) {
+          requireTables(view);
           report.accept(
-              "the list of tables is lost, so all tables in the folder are used. If the node had"
-                  + " crashed, objects that were deleted or replaced may return");
+              "the list of tables is lost, so all tables in the folder are used, and a missing one"
+                  + " goes unnoticed. If the node had crashed, deleted objects may return");
+          losses++;
         }
-        losses =
+        losses +=
             merge.addTables(tables, usable, id -> lostAndFound.bucket(log.group(), id), report);
       }
       rows.flush();
       prepared = Optional.of(position);
       return losses;
+    }
+  }
+
+  private void requireTables(Path view) throws IOException {
+    if (Folders.list(view).stream().noneMatch(RowFiles::holdsRows)) {
+      throw new IOException(
+          database + " has no tables, and the log lacks their entries: restore a backup");
     }
   }
 

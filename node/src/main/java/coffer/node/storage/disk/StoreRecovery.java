@@ -3,11 +3,11 @@ package coffer.node.storage.disk;
 import coffer.kms.stage.Backoff;
 import coffer.kms.stage.Reason;
 import coffer.node.runtime.DiskErrors;
+import coffer.node.runtime.Folders;
 import coffer.node.runtime.rocksdb.RowFiles;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
 import coffer.node.storage.RetrySchedule;
-import coffer.node.storage.file.WriteTrial;
 import coffer.node.storage.journal.OpenMode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -190,7 +190,7 @@ final class StoreRecovery {
       if (!inode.equals(inodeOf(folder))) {
         return false;
       }
-      WriteTrial.probe(folder);
+      Folders.probe(folder);
       return true;
     } catch (IOException failed) {
       LOG.debug("{} still takes no writes: {}", folder, Reason.of(failed));

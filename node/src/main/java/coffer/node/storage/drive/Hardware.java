@@ -1,10 +1,10 @@
 package coffer.node.storage.drive;
 
 import coffer.node.runtime.DiskErrors;
+import coffer.node.runtime.Folders;
 import coffer.node.storage.disk.Disk;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.node.storage.drive.DriveStatus.State;
-import coffer.node.storage.file.WriteTrial;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileStore;
@@ -29,7 +29,7 @@ class Hardware {
 
   /** Creates, writes and flushes a file in the folder of the drive's store; none remains. */
   void probe(Path drive, Path store) throws IOException {
-    WriteTrial.probe(store);
+    Folders.probe(store);
   }
 
   /** The same text for all folders on one file system. */

@@ -4,11 +4,9 @@ import coffer.kms.durable.DurableFile;
 import coffer.kms.stage.Reason;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -60,19 +58,6 @@ public final class WriteTrial {
     } catch (IOException failed) {
       LOG.info("cannot measure the disk of {}: {}", folder, Reason.of(failed));
       return WriteMode.CACHED;
-    }
-  }
-
-  /** Creates, writes and flushes a file in the folder; none remains. */
-  public static void probe(Path folder) throws IOException {
-    try (var file =
-        FileChannel.open(
-            folder.resolve("probe"),
-            StandardOpenOption.CREATE,
-            StandardOpenOption.WRITE,
-            StandardOpenOption.DELETE_ON_CLOSE)) {
-      file.write(ByteBuffer.allocate(ALIGNED_BYTES));
-      file.force(false);
     }
   }
 

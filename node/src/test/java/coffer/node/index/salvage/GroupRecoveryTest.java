@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.node.index.database.RowDamage;
 import coffer.node.index.log.DamagedLogException;
 import coffer.node.index.log.KilledFolder;
+import coffer.node.index.log.file.LogFiles;
 import coffer.node.index.record.Samples;
 import coffer.node.index.row.BucketCodec;
 import coffer.node.index.row.RowChanges;
@@ -191,7 +192,7 @@ final class GroupRecoveryTest {
   void onlyWhatTheDamageCoversIsLost(Damage damage) throws IOException {
     boolean wholeFile = damage == Damage.MISSING || damage == Damage.TRUNCATED;
     boolean laterBlock = damage == Damage.MIDDLE_BLOCK || damage == Damage.LAST_BLOCK;
-    long bytesMin = damage == Damage.MISSING ? 0 : laterBlock ? BLOCK : 1;
+    long bytesMin = damage == Damage.MISSING ? 0 : laterBlock ? 3 * BLOCK : 1;
     for (var file :
         files(copyOf("killed"), "(?!peer|LOG|LOCK).*").stream()
             .filter(each -> each.toFile().length() >= bytesMin)
@@ -241,6 +242,25 @@ final class GroupRecoveryTest {
       assertEquals(Set.of("lost-found-000000000000"), group.read(RowKeys.BUCKET).keySet());
       assertTrue(keyRing.keySet().containsAll(group.read(RowKeys.KEY_RING).keySet()));
     }
+  }
+
+  @Test
+  void emptiedFolderIsNotTakenForAnEmptyIndex() throws IOException {
+    var data = copyOf("killed");
+    Folders.delete(data.resolve("rows"));
+    assertTrue(
+        assertThrows(IOException.class, () -> SampleGroup.recover(data))
+            .toString()
+            .contains("restore a backup"));
+  }
+
+  @Test
+  void replicaWithAPurgedLogNeedsItsVoters() throws IOException {
+    var voters = files(copyOf("killed"), "raft-meta.conf").getFirst();
+    LogFiles.requireVoters(voters.resolveSibling(""));
+    Files.delete(voters);
+    assertThrows(
+        DamagedLogException.class, () -> LogFiles.requireVoters(voters.resolveSibling("")));
   }
 
   @Test

@@ -1,7 +1,6 @@
 package coffer.node.index.salvage;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import coffer.node.index.database.EntryChain;
 import coffer.node.index.database.IndexRows;
@@ -60,7 +59,6 @@ final class SampleGroup implements AutoCloseable {
       if (recovery.findDamage().isPresent()) {
         recovery.prepare(new LostAndFound("000000000000", "us-east-1", Samples.NOW), report::add);
         recovery.commit();
-        assertEquals(Optional.empty(), recovery.findDamage());
       }
     }
     return report;

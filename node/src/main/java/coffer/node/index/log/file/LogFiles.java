@@ -111,6 +111,19 @@ public final class LogFiles {
     }
   }
 
+  /**
+   * Refuses the log of a cluster's replica that has dropped its first entries and lost its file of
+   * voters. Ratis would follow the present leader, and never vote for the next.
+   */
+  public static void requireVoters(Path folder) throws IOException {
+    var voters = folder.resolve("raft-meta.conf");
+    if (Files.notExists(voters)
+        && last(folder).isPresent()
+        && SegmentFile.in(folder).getFirst().first() > 0) {
+      throw new DamagedLogException(voters + " is missing");
+    }
+  }
+
   /** The last entry of a checked log, if it has one. */
   public static Optional<LogPosition> last(Path folder) throws IOException {
     for (var segment : SegmentFile.in(folder).reversed()) {

@@ -7,6 +7,7 @@ import coffer.node.index.log.LogPeer;
 import coffer.node.index.log.PeerTransport;
 import coffer.node.index.log.ReplicatedLog;
 import coffer.node.index.log.ReplicatedLogs;
+import coffer.node.index.log.file.LogFiles;
 import coffer.node.index.log.file.LogWatermark;
 import coffer.worker.Workers;
 import java.io.IOException;
@@ -137,6 +138,7 @@ public final class RatisServer implements ReplicatedLogs {
                 mark,
                 new SnapshotInstall(entry.getKey(), entry.getValue())));
         ForcedQuorum.applyIfRequested(folder, entry.getKey(), entry.getValue().applier().durable());
+        LogFiles.requireVoters(folder.log(id));
       }
       var properties = RatisSettings.properties(folder.directory(), transport);
       settings.accept(properties);

@@ -85,6 +85,7 @@ public record StoppedLog(Path raft, String group) {
    */
   public void restartAt(LogPosition end) throws IOException {
     var peer = folder().peer();
+    DurableFile.createFolders(segments());
     for (var file : Folders.list(segments())) {
       Folders.delete(file);
     }
