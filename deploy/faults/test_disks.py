@@ -14,7 +14,7 @@ from disks.cells import Cell, Topology, select, shuffled
 from disks.checks import Checks
 from disks.contents import Contents, Forbidden, Object
 from disks.damage import BLOCK, Damage
-from disks.host import Exit
+from disks.host import Exit, Host
 from disks.io_errors import IoErrors, Mode
 from disks.matrix import passed_cells
 from disks.trial import Outcome, Trial
@@ -152,6 +152,20 @@ class ChecksTest(InFolder):
     def test_a_fault_that_nothing_meets_is_counted_apart(self):
         self.assertEqual(Outcome.UNREACHED, self.verdict(Topology.ONE, how=Damage.EIO_READ))
         self.assertEqual(Outcome.UNREACHED, self.verdict(Topology.ONE, kind="data/absent"))
+
+
+class HostTest(InFolder):
+    def stop_with(self, script):
+        host = Host(self.folder, self.folder, self.folder)
+        host.command, host.hang_seconds = ["sh", "-c", script], 0.1 if "sleep" in script else 60
+        self.addCleanup(host.kill)
+        host.call(["stop", "data"]).require("stop")
+
+    def test_an_error_an_exit_and_a_hang_fail(self):
+        self.stop_with("read request; echo 0 >&0")
+        self.assertRaisesRegex(Failure, "^stop", self.stop_with, "read request; echo 1 >&0")
+        self.assertRaisesRegex(Failure, "^stop", self.stop_with, "exit")
+        self.assertRaisesRegex(Violation, "^hang", self.stop_with, "ulimit -c 0; exec sleep 60")
 
 
 class DamageTest(InFolder):

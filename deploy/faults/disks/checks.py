@@ -1,6 +1,5 @@
 """The checks of every cell. Each message begins with the name of its check."""
 
-import contextlib
 import re
 from collections.abc import Callable
 from functools import partial
@@ -11,7 +10,7 @@ from waiting import Failure, Violation, succeeds, within
 from workload import BUCKET
 
 from disks.cells import Loss, Topology
-from disks.contents import Contents, Object
+from disks.contents import EARLIER_SIZE, Contents, Object
 from disks.store import LOST_DISKS, Store
 
 R = TypeVar("R")
@@ -116,9 +115,12 @@ class Checks:
                     # Each further request could wait for its timeout.
                     return
             else:
-                if content != stored.content() and not self.was_reported(stored.path.rpartition("/")[2]):
+                if content == stored.content():
+                    del self.unreadable[stored]
+                elif content == Object(stored.path, EARLIER_SIZE).content() and self.was_reported(stored.path[1:]):
+                    self.unreadable[stored] = f"{stored.path}, which has its earlier content"
+                else:
                     raise Violation(f"answers: {stored.path} has wrong bytes")
-                del self.unreadable[stored]
 
     def was_reported(self, subject: str) -> bool:
         return subject in (self.salvage_report or "")
@@ -139,14 +141,14 @@ class Checks:
                 raise Violation(f"revival: {request.method} {request.path} succeeds, so a change to {request.subject} is forgotten")
 
     def listing_is_complete(self) -> None:
-        # A listing may fail where rows are lost, but it must not leave out an object that exists.
-        with contextlib.suppress(*([Failure] if self.unreadable else [])):
-            request = partial(self.store.client.s3, "GET", BUCKET)
-            listing = request() if self.unreadable else self.eventually("loss", request)
-            listed = {f"{BUCKET}/{key}" for key in re.findall("<Key>([^<]*)<", listing.decode())}
-            for path, stored in self.contents.objects.items():
-                if path.startswith(f"{BUCKET}/") and path not in listed and stored not in self.unreadable:
-                    raise Violation(f"answers: the listing lacks {path}")
+        """A listing may fail where rows are lost, but it must not leave out an object that exists."""
+        request = partial(self.store.client.s3, "GET", BUCKET)
+        if self.unreadable and not succeeds(request):
+            return
+        listed = {f"{BUCKET}/{key}" for key in re.findall("<Key>([^<]*)<", self.eventually("loss", request).decode())}
+        for path, stored in self.contents.objects.items():
+            if path.startswith(f"{BUCKET}/") and path not in listed and stored not in self.unreadable:
+                raise Violation(f"answers: the listing lacks {path}")
 
     def require_settled(self, had_findings: bool) -> None:
         """Either the store has healed, or it names what it has lost."""

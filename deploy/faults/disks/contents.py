@@ -11,6 +11,8 @@ from client import ROOT, AccessKey, Client, xml_text
 from workload import BUCKET, DIRECTORY_BUCKET, Keys, create_buckets
 
 LOCKED_BUCKET = "/locked"
+# The size of the objects that are later deleted, overwritten or protected.
+EARLIER_SIZE = 200
 NOISE = random.Random(0).randbytes(2_100_000)
 
 
@@ -67,10 +69,10 @@ class Contents:
         """Stores the first half. Returns the keys that the second half revokes."""
         create_buckets(node)
         node.s3("PUT", LOCKED_BUCKET, headers={"x-amz-bucket-object-lock-enabled": "true"})
-        self.write(node, (100,) * 16 + (12_000, 20_000, 140_000) * 3 + (len(NOISE),))
+        self.write(node, (100,) * 12 + (12_000, 20_000, 140_000) * 3 + (len(NOISE),))
         self.write(node, (100,), DIRECTORY_BUCKET)
         for path in (f"{BUCKET}/deleted-object", f"{BUCKET}/overwritten", f"{BUCKET}/denied", f"{LOCKED_BUCKET}/held-object"):
-            self.put(node, Object(path, 200))
+            self.put(node, Object(path, EARLIER_SIZE))
         return Keys.create(node)
 
     def amend(self, node: Client, revoked: Keys) -> None:

@@ -15,7 +15,6 @@ from waiting import Failure, Violation
 from disks.io_errors import IoErrors
 
 LAUNCHER = Path(__file__).with_name("node-host")
-HANG_SECONDS = 150
 LOG_LINE = re.compile(r"\d{4}-\d\d-\d\d[T ]|\t")
 
 
@@ -31,6 +30,8 @@ class Exit:
 
 
 class Host:
+    hang_seconds: float = 150
+
     def __init__(self, checkout: Path, compiled: Path, folder: Path) -> None:
         self.command = [str(LAUNCHER), "run", str(checkout), str(compiled)]
         self.folder = folder
@@ -45,7 +46,7 @@ class Host:
     def launch(self) -> None:
         # The JVM ends when this socket is closed, so it does not outlive a killed run.
         self.socket, other_end = socket.socketpair()
-        self.socket.settimeout(HANG_SECONDS)
+        self.socket.settimeout(self.hang_seconds)
         self.answers = self.socket.makefile()
         # The caller's settings, which may name real drives, must not reach the commands.
         allowed = ("PATH", "HOME", "JAVA_HOME", "COFFER_JAVA_HOME", "COFFER_JAVA_OPTS", "COFFER_LOG_LEVEL")
@@ -57,6 +58,8 @@ class Host:
         if self.process:
             self.process.kill()
             self.process.wait()
+            self.answers.close()
+            self.socket.close()
 
     def coffer(self, *words: str) -> Exit:
         return self.call(["run", *words])
@@ -73,7 +76,7 @@ class Host:
         except TimeoutError as timeout:
             self.log_threads()
             self.kill()
-            raise Violation(f"hang: {' '.join(requests[0][:2])} did not end within {HANG_SECONDS} s") from timeout
+            raise Violation(f"hang: {' '.join(requests[0][:2])} did not end within {self.hang_seconds} s") from timeout
         except ConnectionError:
             codes = {""}
         if "" in codes:

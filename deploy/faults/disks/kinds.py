@@ -1,6 +1,7 @@
 """Sorts the files of a store into kinds. A kind is a path with # in place of each number, id and Raft group."""
 
 import contextlib
+import fnmatch
 import json
 import os
 import re
@@ -36,13 +37,18 @@ def largest_files(disk: Path) -> dict[str, tuple[Path, bytes]]:
             if path.is_file():
                 files.append((path, path.read_bytes()))
     files.sort(key=lambda file: (len(used_blocks(file[1])), len(file[1])))
-    return {kind_of(f"{disk.name}/{names.get(path, path.relative_to(disk))}", content): (path, content) for path, content in files}
+    by_name = {f"{disk.name}/{names.get(path, path.relative_to(disk))}": (path, content) for path, content in files}
+    by_kind = {kind_of(name, content): (path, content) for name, (path, content) in by_name.items()}
+    # Damage to the newest table of the index can uncover older rows, which damage to the largest cannot.
+    if newest := max(fnmatch.filter(by_name, "*/index/region/*.sst"), default=None):
+        by_kind[f"{kind_of(newest)}:newest"] = by_name[newest]
+    return by_kind
 
 
 def names_in_backup(disk: Path) -> dict[Path, str]:
     """A backup stores the files of the index under random names. Its manifest has their own."""
     return {
-        disk / file["stored"]: f"index/#/{file['name']}"
+        disk / file["stored"]: f"index/{group['name'].partition('/')[0]}/{file['name']}"
         for manifest in disk.glob("backups/*")
         for group in json.loads(manifest.read_text().splitlines()[0])["groups"]
         for file in group["files"]

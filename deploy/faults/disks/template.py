@@ -2,7 +2,7 @@
 
 from functools import partial
 
-from waiting import Failure
+from waiting import Failure, succeeds
 
 from disks import kinds
 from disks.cells import Cell, Topology
@@ -12,15 +12,23 @@ from disks.io_errors import Trace
 from disks.store import LOST_DISKS, Store
 from disks.trial import SIZES_OF_ALL_FORMS
 
+TABLES_PER_COMPACTION = 4
+
 
 def fill(checks: Checks) -> None:
     store = checks.store
     store.create()
     checks.eventually("set-up", checks.require_health)
     keys = checks.contents.fill(store.client)
-    store.stop()
-    store.start()
-    checks.eventually("set-up", checks.require_health)
+    for _ in range(TABLES_PER_COMPACTION):
+        add_table(checks)
+        if succeeds(partial(require_compaction, store)):
+            break
+    checks.eventually("set-up", partial(require_compaction, store))
+    if store.topology == Topology.ONE:
+        # The stop below adds one more table. The restart in each cell then causes a compaction, which meets the damage.
+        for _ in range(TABLES_PER_COMPACTION - 2):
+            add_table(checks)
     checks.contents.amend(store.client, keys)
     # On a busy machine an upload may go on without a slow drive. Repair must have added those pieces.
     checks.eventually("set-up", partial(require_all_pieces, store))
@@ -30,6 +38,19 @@ def fill(checks: Checks) -> None:
     if store.topology == Topology.DEGRADED:
         store.erase(*LOST_DISKS)
     store.save_template()
+
+
+def add_table(checks: Checks) -> None:
+    """The index writes its new rows to a table when the node stops."""
+    checks.write((100,))
+    checks.store.stop()
+    checks.store.start()
+    checks.eventually("set-up", checks.require_health)
+
+
+def require_compaction(store: Store) -> None:
+    if not any(store.folder.glob("data/index/*/*.blob")):
+        raise Failure("no compaction has moved the long rows of the index to a .blob file")
 
 
 def require_all_pieces(store: Store) -> None:
