@@ -95,7 +95,10 @@ final class DriveFaultsTest extends DrivesFixture {
     assertEquals("it belongs to node " + "b".repeat(32), status("b").reason());
     try (var files = Files.walk(path("b"))) {
       assertEquals(
-          Set.of(path("b/drive"), path("b").resolve(path("other").relativize(table))),
+          Set.of(
+              path("b/drive"),
+              path("b/drive.copy"),
+              path("b").resolve(path("other").relativize(table))),
           files.filter(Files::isRegularFile).collect(Collectors.toSet()));
     }
   }
