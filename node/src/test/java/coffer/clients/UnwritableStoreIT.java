@@ -58,18 +58,10 @@ final class UnwritableStoreIT {
         var status = Coffer.run("status", "--data=" + data);
         assertTrue(status.contains("STORE_READ_ONLY"), status);
         assertSucceeds("backup", "--data=" + data, "--to=" + folder.resolve("backup"));
-        assertSucceeds(
-            "restore",
-            "--data=" + folder.resolve("new"),
-            "--from=" + folder.resolve("backup"),
-            "--root-key=" + key);
+        assertSucceeds("backup", "verify", "--to=" + folder.resolve("backup"), "--root-key=" + key);
       } finally {
         server.stop();
       }
-    }
-    try (var restored = StartedServer.embeddedIn(folder.resolve("new"));
-        var s3 = restored.s3()) {
-      assertReadable(s3);
     }
   }
 

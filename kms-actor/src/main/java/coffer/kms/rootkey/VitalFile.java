@@ -41,7 +41,7 @@ public final class VitalFile {
   private static final int REPLACED_BYTES_MIN = 16;
 
   /** Each file has its own lock, so that a drive that hangs does not hold up the others. */
-  private static final Map<Path, Object> LOCKS = new ConcurrentHashMap<>();
+  private static final Map<String, Object> LOCKS = new ConcurrentHashMap<>();
 
   /** A change of a file. */
   public interface Change {
@@ -264,7 +264,15 @@ public final class VitalFile {
     return stored.putInt((int) crc.getValue()).array();
   }
 
+  /**
+   * The key has the folder's inode, since a new drive may be mounted in place of one that hangs.
+   */
   private static Object lockOf(Path file) {
-    return LOCKS.computeIfAbsent(file.toAbsolutePath().normalize(), _ -> new Object());
+    try {
+      var folder = Files.getAttribute(file.toAbsolutePath().resolveSibling(""), "fileKey");
+      return LOCKS.computeIfAbsent(folder + "/" + file.getFileName(), _ -> new Object());
+    } catch (IOException noFolder) {
+      return new Object();
+    }
   }
 }

@@ -114,7 +114,9 @@ final class JournalMover implements AutoCloseable {
 
   /** A full disk takes no more chunks, so its journal file would never fill up and be moved. */
   private boolean freeJournal() throws IOException {
-    return store.freeSpace().isFull() && packed.endFileIfMostlyDeleted();
+    return store.freeSpace().isFull()
+        && store.freeSpace().forChanges()
+        && packed.endFileIfMostlyDeleted();
   }
 
   /** As {@link Disk#eraseDeleted}. */
