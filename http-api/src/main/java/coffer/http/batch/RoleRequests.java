@@ -108,7 +108,8 @@ record RoleRequests(JobGateway gateway, Transfers transfers, Principal role, Sto
               gateway.encryption(),
               gateway.objects(),
               keyArn,
-              (length, read) -> transfer.nextPart(length, read).thenApply(meter::paced));
+              (length, read) -> transfer.nextPart(length, read).thenApply(meter::paced),
+              Thread.currentThread());
       call(Request.of("PUT", task), gateway.reencryption().apply(operation)::handle);
     }
   }

@@ -17,19 +17,22 @@ import coffer.store.object.ReencryptionPlan;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 
 /**
  * The task of a job that re-encrypts a version in place. It needs the permissions of {@link
  * UpdateObjectEncryption}. No route leads here, since it can take hours.
  *
  * @param keyArn the KMS key to move to; empty to stay under the present one
+ * @param taskThread the thread that waits for the result, and may therefore do the work itself
  */
 public record ReencryptObject(
     Access access,
     EncryptionDecider encryption,
     Objects objects,
     Optional<String> keyArn,
-    ReencryptionPlan.Pacer pacer)
+    ReencryptionPlan.Pacer pacer,
+    Thread taskThread)
     implements S3Operation {
   /** The name in audit records. */
   public static final String NAME = "ReencryptObject";
@@ -37,14 +40,18 @@ public record ReencryptObject(
   @Override
   public CompletionStage<S3Response> handle(S3Call call) {
     var scope = RequestScope.current();
-    return access
-        .authorizeKeysLater(call, Access.Need.WRITE)
+    // After a wait for the account's limits, this runs on a thread that must not block.
+    Executor blocking =
+        Thread.currentThread().equals(taskThread)
+            ? Runnable::run
+            : task -> Thread.ofVirtual().name("coffer-reencryption").start(task);
+    return CompletableFuture.completedStage(call)
         .thenComposeAsync(
-            bucket -> RequestScope.call(scope, () -> reencrypt(call, bucket)),
-            task -> Thread.ofVirtual().name("coffer-reencryption").start(task));
+            admitted -> RequestScope.call(scope, () -> reencrypt(admitted)), blocking);
   }
 
-  private CompletionStage<S3Response> reencrypt(S3Call call, Bucket bucket) {
+  private CompletionStage<S3Response> reencrypt(S3Call call) {
+    var bucket = access.authorizeKeysLater(call, Access.Need.WRITE).toCompletableFuture().join();
     var key = ObjectKeys.of(call.request());
     var version = VersionIds.requested(bucket, call.request().query());
     var plan =
