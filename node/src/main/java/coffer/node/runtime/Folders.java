@@ -9,7 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
+import java.util.Objects;
 
 /** Operations on folders. None of them syncs a folder. */
 public final class Folders {
@@ -25,6 +27,12 @@ public final class Folders {
     try (var files = Files.list(folder)) {
       return files.sorted().toList();
     }
+  }
+
+  /** Identifies a folder, so that another one that takes its place is noticed. */
+  public static Object inodeOf(Path folder) throws IOException {
+    return Objects.requireNonNull(
+        Files.readAttributes(folder, BasicFileAttributes.class).fileKey());
   }
 
   /** Deletes a file, or a folder with all in it, if it exists. */

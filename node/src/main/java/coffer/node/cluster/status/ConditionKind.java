@@ -88,7 +88,8 @@ public enum ConditionKind {
   DRIVES_OUT_OF_SERVICE(
       Severity.WARNING,
       "\"coffer drive list --data DIR\" on that node shows the cause. Mount the drive again, or"
-          + " give it up with \"coffer drive replace\" or \"coffer drive remove\"."),
+          + " give it up with \"coffer drive replace\" or \"coffer drive remove\"."
+          + " A read-only drive returns by itself once it can be written."),
   RUNNING_FROM_MIRROR(
       Severity.WARNING,
       "Mount the data folder's drive again, or mount a new one and run \"coffer drive replace\". It"

@@ -12,10 +12,8 @@ import coffer.node.storage.journal.OpenMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -61,7 +59,7 @@ final class StoreRecovery {
   StoreRecovery(ChunkStore store, Path folder) throws IOException {
     this.store = store;
     this.folder = folder;
-    inode = inodeOf(folder);
+    inode = Folders.inodeOf(folder);
   }
 
   /**
@@ -187,7 +185,7 @@ final class StoreRecovery {
   /** Whatever is mounted in the store's place is neither written to nor taken for the store. */
   private boolean takesWrites() {
     try {
-      if (!inode.equals(inodeOf(folder))) {
+      if (!inode.equals(Folders.inodeOf(folder))) {
         return false;
       }
       Folders.probe(folder);
@@ -196,10 +194,5 @@ final class StoreRecovery {
       LOG.debug("{} still takes no writes: {}", folder, Reason.of(failed));
       return false;
     }
-  }
-
-  private static Object inodeOf(Path folder) throws IOException {
-    return Objects.requireNonNull(
-        Files.readAttributes(folder, BasicFileAttributes.class).fileKey());
   }
 }

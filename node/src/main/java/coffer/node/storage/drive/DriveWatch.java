@@ -55,8 +55,8 @@ final class DriveWatch {
   private Optional<Finding> probeFault = Optional.empty();
   private long reportedChanges;
 
-  /** Whether the store was opened without the drive's lock, which needs a writable file system. */
-  private boolean unlocked;
+  /** Whether the drive took no writes when it was opened, so that its lock may be a shared one. */
+  private boolean openedReadOnly;
 
   private volatile boolean openingUnreported;
 
@@ -178,8 +178,8 @@ final class DriveWatch {
 
   /** Keeps the drive out of service, but readable, for as long as it takes no writes. */
   private void followWriteFault(OpenDrive open) {
-    if (unlocked && probeFault.isEmpty()) {
-      // The next look opens it again, with its lock.
+    if (openedReadOnly && probeFault.isEmpty()) {
+      // The next look opens it again, with an exclusive lock.
       drive.close();
       return;
     }
@@ -266,8 +266,8 @@ final class DriveWatch {
       drive.takeOut(probeFault.get().state(), probeFault.get().reason());
       return;
     }
-    unlocked = probeFault.isPresent();
-    AutoCloseable lock = unlocked ? () -> {} : drive.folder.lock();
+    openedReadOnly = probeFault.isPresent();
+    var lock = drive.folder.lock();
     OpenDrive opened;
     try {
       opened = new OpenDrive(drive, set, openStore(store), store, lock);

@@ -1,6 +1,7 @@
 package coffer.node.storage.journal;
 
 import coffer.kms.durable.DurableFile;
+import coffer.node.runtime.Folders;
 import coffer.node.runtime.mark.Watermark;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -49,6 +50,7 @@ public final class Journal implements AutoCloseable {
   public record Limits(int fileBytes, int bodyBytesMax, int fileRecords) {}
 
   private final Path folder;
+  private final Object folderInode;
   private final Limits limits;
 
   /** Null, like the current file, if the journal is open for reading. */
@@ -72,8 +74,10 @@ public final class Journal implements AutoCloseable {
   /** Files with lower numbers are deleted when they are retired, and not kept to be overwritten. */
   private volatile long reusableFrom;
 
-  private Journal(Path folder, Limits limits, @Nullable Watermark watermark, Runnable onFull) {
+  private Journal(Path folder, Limits limits, @Nullable Watermark watermark, Runnable onFull)
+      throws IOException {
     this.folder = folder;
+    this.folderInode = Folders.inodeOf(folder);
     this.limits = limits;
     this.watermark = watermark;
     this.onFull = onFull;
@@ -190,7 +194,7 @@ public final class Journal implements AutoCloseable {
 
   /** The number of the file that takes new records. */
   public synchronized long currentFile() {
-    return current.number();
+    return current().number();
   }
 
   /** The number of records in that file. */
@@ -260,7 +264,7 @@ public final class Journal implements AutoCloseable {
    */
   public void leaveDeletedFile() throws IOException {
     synchronized (this) {
-      if (!Files.notExists(current().path())) {
+      if (!isDeleted(current())) {
         return;
       }
       next();
@@ -285,7 +289,16 @@ public final class Journal implements AutoCloseable {
   private boolean isIdleAndDeleted() {
     var file = current();
     return (file.end() == 0 || watermark().sequence() == sequence(file.number(), file.end()))
-        && Files.notExists(file.path());
+        && isDeleted(file);
+  }
+
+  /** False if the whole folder is gone or replaced, since another disk must get no new file. */
+  private boolean isDeleted(JournalFile file) {
+    try {
+      return Files.notExists(file.path()) && folderInode.equals(Folders.inodeOf(folder));
+    } catch (IOException gone) {
+      return false;
+    }
   }
 
   private void next() throws IOException {
