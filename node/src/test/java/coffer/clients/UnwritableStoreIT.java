@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.http.ReadOnlyGate;
+import coffer.node.config.DataFolder;
 import coffer.node.runtime.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -129,6 +130,11 @@ final class UnwritableStoreIT {
       assertSucceeds("token", data);
       assertSucceeds("audit", "verify", data);
       assertEquals(List.of(), filesOfRoot(disk.folder()));
+
+      // The empty folder of a person, as a container gets it by a bind mount, is accepted.
+      Files.setAttribute(empty, "unix:uid", 1000);
+      DataFolder.open(empty, "zone").close();
+      DataFolder.open(empty, "zone").close();
     }
   }
 

@@ -6,13 +6,21 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a process of root from leaving files that the owner of a store cannot use. For any other
  * user, all methods do nothing.
  */
 public final class FolderOwner {
+  private static final Logger LOG = LoggerFactory.getLogger(FolderOwner.class);
   private static final String UID = "unix:uid";
+  private static final int FIRST_LOGIN_UID = 1000;
+
+  /** The user of Coffer's container image, and nobody. */
+  private static final Set<Integer> SERVICE_UIDS = Set.of(10001, 65534);
 
   /**
    * The owner of these files owns the data folder or drive; its mount point may be another user's.
@@ -34,9 +42,30 @@ public final class FolderOwner {
         : Optional.empty();
   }
 
-  /** As {@link #objection(Path)}; a folder without a store counts as that of its own owner. */
+  /**
+   * As {@link #objection(Path)}, and also for the empty folder of a service's account. Root may
+   * begin a store in a person's folder, as it does in a container with a bind mount.
+   */
   public static Optional<String> objectionEvenIfNew(Path folder) {
-    return IS_ROOT ? objection(folder, identityIn(folder).orElse(folder)) : Optional.empty();
+    if (!IS_ROOT || identityIn(folder).isPresent()) {
+      return objection(folder);
+    }
+    var objection = objection(folder, folder);
+    if (objection.isEmpty() || belongsToService(folder)) {
+      return objection;
+    }
+    LOG.warn(
+        "{} belongs to another user, but only root will be able to use the store in it", folder);
+    return Optional.empty();
+  }
+
+  private static boolean belongsToService(Path folder) {
+    try {
+      int uid = uid(folder);
+      return uid < FIRST_LOGIN_UID || SERVICE_UIDS.contains(uid);
+    } catch (IOException gone) {
+      return false;
+    }
   }
 
   private static Optional<String> objection(Path folder, Path owned) {
