@@ -58,6 +58,8 @@ abstract class ParkingExecutor extends AbstractExecutorService {
     int number = idle.join(thread);
     boolean rested = false;
     while (true) {
+      // Read first, so that the last look finds every task that was submitted before the shutdown.
+      boolean stopping = shutdown;
       var task = take.get();
       if (rested && !shared.isEmpty()) {
         // This thread may have been woken for the remaining tasks.
@@ -66,7 +68,7 @@ abstract class ParkingExecutor extends AbstractExecutorService {
       rested = task == null;
       if (task != null) {
         run(task, thread);
-      } else if (shutdown) {
+      } else if (stopping) {
         break;
       } else {
         rest(number);

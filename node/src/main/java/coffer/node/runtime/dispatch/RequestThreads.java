@@ -136,17 +136,21 @@ final class RequestThreads extends ParkingExecutor {
     return turn;
   }
 
-  private void giveAway(int place, Runnable task) {
+  /** Excludes {@link #shutdown}, since all threads could end while the task is in neither queue. */
+  private synchronized void giveAway(int place, Runnable task) {
     if (place == workers.size() * AHEAD) {
       wakeOne();
-    } else if (workers.get(place / AHEAD).kept.compareAndSet(place % AHEAD, task, null)) {
+    } else if (!isShutdown()
+        && workers.get(place / AHEAD).kept.compareAndSet(place % AHEAD, task, null)) {
       share(task);
     }
   }
 
   @Override
   public void shutdown() {
-    super.shutdown();
+    synchronized (this) {
+      super.shutdown();
+    }
     OF_SYSTEMS.values().remove(this);
     leftBehind.close();
   }
