@@ -55,11 +55,18 @@ final class DamagedIndexBackupIT {
       assertTrue(left < OBJECTS && left > OBJECTS - 10, left + " objects are left");
 
       // The first block of the table has the bucket's row.
+      var files = Manifest.of(new FolderPlace(sound), lastSound.id()).files();
       var table =
-          Manifest.of(new FolderPlace(sound), lastSound.id()).files().stream()
-              .max(Comparator.comparingLong(Manifest.StoredFile::bytes))
-              .orElseThrow();
+          files.stream().max(Comparator.comparingLong(Manifest.StoredFile::bytes)).orElseThrow();
       change(sound.resolve(table.stored()), 0, 4096);
+      restore(1, node, sound, " --skip-damaged");
+      assertTrue(readRestored("kept") > OBJECTS - 15);
+
+      for (var file : files) {
+        if (file.name().equals("vital-rows")) {
+          Files.delete(sound.resolve(file.stored()));
+        }
+      }
       var output = restore(1, node, sound, " --skip-damaged");
       var bucket = Pattern.compile("lost-found-\\w+").matcher(output);
       assertTrue(bucket.find(), output);

@@ -5,6 +5,7 @@ import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexCalls;
 import coffer.node.index.call.IndexReply;
 import coffer.node.index.database.IndexRows;
+import coffer.node.index.database.VitalRows;
 import coffer.node.index.decision.RestoreDecision;
 import coffer.node.index.row.BucketCodec;
 import coffer.node.index.row.ForgedRowException;
@@ -12,6 +13,7 @@ import coffer.node.index.row.ObjectRow;
 import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.node.runtime.rocksdb.ManifestFile;
 import coffer.node.runtime.rocksdb.RowFiles;
 import coffer.store.bucket.Bucket;
 import java.io.IOException;
@@ -61,6 +63,9 @@ public final class IndexBackup {
    */
   public void checkpoint(String group, Path folder) throws IOException {
     of(group).checkpoint(folder);
+    if (ManifestFile.isIntact(folder)) {
+      VitalRows.addTo(folder);
+    }
   }
 
   /** Reports a damaged file, and returns whether the rows will be replaced from another node. */

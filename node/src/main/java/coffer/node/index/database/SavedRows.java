@@ -34,7 +34,7 @@ public final class SavedRows implements AutoCloseable {
 
   private final ReadOptions reading =
       new ReadOptions().setFillCache(false).setReadaheadSize(READAHEAD_BYTES);
-  private final RocksDB rocks;
+  final RocksDB rocks;
 
   /** A receiver of rows, in key order. */
   @FunctionalInterface

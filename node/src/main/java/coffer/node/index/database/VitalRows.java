@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps a second copy of a standalone node's rows of keys, identities, buckets and layouts, in a
  * {@link VitalRowFile} beside the tables. Without it, one bad block could take a key with all its
- * objects, or bring back a deleted access key. Only {@code coffer recover} reads the copy.
+ * objects, or bring back a deleted access key. Only a salvage reads the copy.
  *
  * <p>A change is appended before it is acknowledged, and flushed before the log drops its entry. A
  * failure here fails no write: the copy falls behind, which its index shows, and the next flush
@@ -203,6 +203,24 @@ public final class VitalRows {
       current = true;
     } finally {
       Files.deleteIfExists(file.temporary());
+    }
+  }
+
+  /** Gives a checkpoint a second copy, unless its vital rows are damaged already. */
+  public static void addTo(Path checkpoint) throws IOException {
+    var file = new VitalRowFile(checkpoint);
+    try (var rows = new SavedRows(checkpoint);
+        var channel =
+            FileChannel.open(
+                file.path(), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+      for (byte kind : KINDS) {
+        copy(rows.rocks, kind, channel);
+      }
+      // A checkpoint has no log, so any index marks the copy as complete.
+      VitalRowFile.write(channel, 0, new RowChanges());
+    } catch (IOException | RocksDBException failed) {
+      LOG.warn("the backup gets no second copy of keys and buckets: {}", Reason.of(failed));
+      file.delete();
     }
   }
 

@@ -2,6 +2,7 @@ package coffer.node.index.salvage;
 
 import coffer.kms.stage.Reason;
 import coffer.node.index.database.SavedRows;
+import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.runtime.machine.Machine;
 import coffer.node.runtime.rocksdb.RowOptions;
@@ -53,6 +54,12 @@ final class NewRows implements AutoCloseable {
       }
     } catch (RocksDBException failed) {
       throw notWritten(failed);
+    }
+  }
+
+  void apply(RowChanges stored) throws IOException {
+    for (var row : stored.rows().entrySet()) {
+      set(row.getKey(), row.getValue());
     }
   }
 

@@ -50,7 +50,7 @@ final class RowMerge {
     var end = copy.read(_ -> {});
     if (end.index() >= log.after()) {
       copied = end.index();
-      if (!copy.read(this::addCopied).equals(end)) {
+      if (!copy.read(rows::apply).equals(end)) {
         throw new IOException("the disk has lost another block: try again");
       }
     }
@@ -58,12 +58,6 @@ final class RowMerge {
     var position = new LogPosition(log.end().term(), Math.max(copied, log.end().index()));
     put(RowKeys.meta(), PositionCodec.encode(position));
     return position;
-  }
-
-  private void addCopied(RowChanges stored) throws IOException {
-    for (var row : stored.rows().entrySet()) {
-      rows.set(row.getKey(), row.getValue());
-    }
   }
 
   private void addLogged(long index, RowChanges changes) throws IOException {

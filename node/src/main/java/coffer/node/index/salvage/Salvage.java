@@ -1,5 +1,7 @@
 package coffer.node.index.salvage;
 
+import coffer.node.index.database.VitalRowFile;
+import coffer.node.index.database.VitalRows;
 import coffer.node.index.row.BucketCodec;
 import coffer.node.index.row.ObjectRow;
 import coffer.node.index.row.RowBinding;
@@ -63,9 +65,12 @@ public final class Salvage implements DamagedDatabase.Visitor {
       throws IOException {
     try (var source = new DamagedDatabase(damaged);
         var rows = new NewRows(target)) {
-      var result =
-          new Salvage(rows, _ -> false, scratch, new Losses(report, Losses.RESTORED_KINDS))
-              .from(source);
+      boolean hasCopy =
+          new VitalRowFile(damaged).read(rows::apply).index() != VitalRowFile.INCOMPLETE;
+      Predicate<Byte> copied = kind -> hasCopy && VitalRows.includes(kind);
+      var losses =
+          new Losses(report, Losses.RESTORED_KINDS.stream().filter(copied.negate()).toList());
+      var result = new Salvage(rows, key -> copied.test(key[0]), scratch, losses).from(source);
       rows.flush();
       return result;
     }
