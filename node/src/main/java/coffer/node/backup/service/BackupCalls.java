@@ -118,8 +118,17 @@ final class BackupCalls {
       case NodeCall.Freeze(var job, var group) when isHere(group) -> {
         hold.renew(job);
         awaitIndex();
-        yield NodeCall.JSON.writeValueAsBytes(
-            new NodeCall.Frozen(frozen.freeze(job, group), secrets.recognition()));
+        try {
+          yield NodeCall.JSON.writeValueAsBytes(
+              new NodeCall.Frozen(frozen.freeze(job, group), secrets.recognition()));
+        } catch (IOException failed) {
+          // The flush before the checkpoint can start a compaction, which may be the first to meet
+          // damage.
+          if (forwarded || !node.index().backup().awaitsReplacement(group)) {
+            throw failed;
+          }
+          yield forward(received, job, group);
+        }
       }
       case NodeCall.ListBlobs list when isSavedHere(list.job(), list.group()) ->
           NodeCall.JSON.writeValueAsBytes(frozen.listBlobs(list));
