@@ -75,6 +75,8 @@ final class ConsoleIT {
     page.getByLabel("Access key ID").fill(lab.credentials().accessKeyId());
     page.getByLabel("Secret access key").fill(lab.credentials().secretAccessKey());
     named(page, AriaRole.BUTTON, "Sign in").click();
+    // This link appears last, and moves those after it.
+    named(page, AriaRole.LINK, "Accounts").waitFor();
   }
 
   private static Locator named(Page page, AriaRole role, String name) {
