@@ -18,7 +18,7 @@ import java.util.function.Function;
  */
 public final class ReadOnlyGate {
   public static final String MESSAGE =
-      "The store is on a read-only file system, and was started for reading only.";
+      "The store was started for reading only, because its disk is full or read-only.";
 
   private final Function<S3Request, CompletionStage<S3Response>> handler;
   private final CountedResponses responses;

@@ -4,6 +4,8 @@ import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
+import coffer.node.runtime.DiskErrors;
+import coffer.node.storage.file.Inodes;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.lang.foreign.Arena;
@@ -132,6 +134,28 @@ final class LoopDisk implements AutoCloseable {
         "-l",
         Long.toString(folder.toFile().getUsableSpace() - bytes),
         folder.resolve("ballast").toString());
+  }
+
+  /** Takes every inode with empty files in the folder {@code ballast}. */
+  void takeAllInodes() throws IOException {
+    var ballast = Files.createDirectory(folder.resolve("ballast"));
+    for (long left = Inodes.await(folder).orElseThrow().free(); left > 0; left--) {
+      Files.createFile(ballast.resolve(Long.toString(left)));
+    }
+  }
+
+  /** Takes every block with the file {@code ballast}, also those that are reserved for root. */
+  void takeAllBlocks() throws IOException {
+    leaveFree(1 << 20);
+    try (var out = Files.newOutputStream(folder.resolve("ballast"), StandardOpenOption.APPEND)) {
+      while (true) {
+        out.write(new byte[1024]);
+      }
+    } catch (IOException failed) {
+      if (!DiskErrors.isFull(failed)) {
+        throw failed;
+      }
+    }
   }
 
   private void mount() throws IOException {

@@ -13,13 +13,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
@@ -63,6 +67,45 @@ final class UnwritableStoreIT {
       } finally {
         server.stop();
       }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"blocks, 1", "inodes, 1", "blocks, 6"})
+  void storeWithoutRoomStartsAndWritesWhenRoomReturns(String lacking, int drives) throws Exception {
+    var options =
+        IntStream.range(1, drives)
+            .mapToObj(number -> "--drive=" + folder.resolve("drive" + number))
+            .toArray(String[]::new);
+    try (var disk = LoopDisk.make(512L << 20);
+        var server = StartedServer.embeddedIn(disk.folder().resolve("data"), options);
+        var s3 = server.s3()) {
+      s3.createBucket(b -> b.bucket(BUCKET));
+      SIZES.forEach(size -> put(s3, "k" + size, size));
+      server.stop();
+      if (lacking.equals("inodes")) {
+        disk.takeAllInodes();
+      } else {
+        disk.takeAllBlocks();
+      }
+      server.startAgain();
+
+      assertReadable(s3);
+      assertRefusedAsReadOnly(() -> put(s3, "new", 1000));
+      Supplier<String> status = () -> Coffer.run("status", "--data=" + server.data());
+      HealthPages.await(
+          status, said -> said.contains("STORE_READ_ONLY") && said.contains("DISK_FULL"));
+
+      Folders.delete(disk.folder().resolve("ballast"));
+      HealthPages.await(
+          status,
+          said ->
+              said.contains("unavailable: 0, lost: 0")
+                  && Stream.of("STORE_READ_ONLY", "_FULL", "OUT_OF_SERVICE")
+                      .noneMatch(said::contains));
+      HealthPages.await(() -> answers(s3) && takesWrites(s3), taken -> taken);
+      SIZES.forEach(size -> put(s3, "new" + size, size));
+      assertReadable(s3);
     }
   }
 
@@ -151,6 +194,14 @@ final class UnwritableStoreIT {
 
   private static void put(S3Client s3, String key, int size) {
     s3.putObject(b -> b.bucket(BUCKET).key(key), RequestBody.fromBytes(Bytes.of(size, size)));
+  }
+
+  private static boolean answers(S3Client s3) {
+    try {
+      return s3.listBuckets().hasBuckets();
+    } catch (SdkException restarting) {
+      return false;
+    }
   }
 
   private static boolean takesWrites(S3Client s3) {

@@ -29,10 +29,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A temporary folder that stands in for a data folder on a read-only file system. Opening a store
- * writes: the log is replayed, and a backup takes a checkpoint. So the overlay has copies of the
- * log and of the databases' small files, and symbolic links to keys and tables. A node that runs
- * from it must acknowledge no write. All methods block.
+ * A temporary folder that stands in for a data folder on a read-only or full file system. Opening a
+ * store writes: the log is replayed, and a backup takes a checkpoint. So the overlay has copies of
+ * the log and of the databases' small files, and symbolic links to keys and tables. A node that
+ * runs from it must acknowledge no write. All methods block.
  */
 public final class Overlay implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Overlay.class);
@@ -51,11 +51,20 @@ public final class Overlay implements AutoCloseable {
     this.scratch = scratch;
   }
 
-  /** Whether the folder has a store whose keys, log or index cannot be written. */
+  /** Whether the folder has a store whose keys, log or index are on a read-only file system. */
   public static boolean isNeededFor(Path home) {
     return DataFolder.exists(home)
         && Stream.of(Part.KEYS, Part.LOG, Part.INDEX)
             .anyMatch(part -> ReadOnlyMount.holds(part.in(home)));
+  }
+
+  /**
+   * Whether the folder of the settings has a standalone store. No other can run from an overlay.
+   */
+  public static boolean isPossibleFor(NodeSettings settings) {
+    return DataFolder.exists(settings.data())
+        && settings.cluster().isEmpty()
+        && !VitalFile.exists(settings.data().resolve("cluster"));
   }
 
   /**
@@ -64,14 +73,14 @@ public final class Overlay implements AutoCloseable {
    * @param folderOfCommands the folder at which commands will look for the node
    */
   public static Overlay of(NodeSettings settings, Path folderOfCommands) {
-    if (settings.cluster().isPresent() || VitalFile.exists(settings.data().resolve("cluster"))) {
+    if (!isPossibleFor(settings)) {
       throw new StartException(
           settings.data()
               + " is on a read-only file system, where a node of a cluster cannot store its log."
               + " Copy the folder to another disk, or replace the node");
     }
     try {
-      var overlay = new Overlay(settings, newScratch());
+      var overlay = new Overlay(settings, newScratch(settings.data()));
       try {
         overlay.build(folderOfCommands);
         return overlay;
@@ -81,15 +90,22 @@ public final class Overlay implements AutoCloseable {
       }
     } catch (IOException failed) {
       throw new StartException(
-          "%s is on a read-only file system, and cannot be started for reading: %s"
+          "%s is full or read-only, and cannot be started for reading: %s"
               .formatted(settings.data(), Reason.of(failed)));
     }
   }
 
-  private static ScratchFolder newScratch() throws IOException {
+  private static ScratchFolder newScratch(Path home) throws IOException {
+    var temporary = Path.of(System.getProperty("java.io.tmpdir"));
     try {
-      return ScratchFolder.in(Path.of(System.getProperty("java.io.tmpdir")));
-    } catch (IOException onTheSameDisk) {
+      // A full disk may still take the empty folder, but not the copies.
+      boolean isFull =
+          Files.exists(temporary)
+              && Files.getAttribute(temporary, "unix:dev")
+                  .equals(Files.getAttribute(home, "unix:dev"))
+              && !Headroom.allowsWrites(home);
+      return ScratchFolder.in(isFull ? SocketFolder.MEMORY : temporary);
+    } catch (IOException unwritable) {
       return ScratchFolder.in(SocketFolder.MEMORY);
     }
   }

@@ -13,6 +13,7 @@ import coffer.node.config.RootCredentials;
 import coffer.node.config.StartException;
 import coffer.node.config.UserPolicyReview;
 import coffer.node.config.VitalFiles;
+import coffer.node.folder.Headroom;
 import coffer.node.folder.Overlay;
 import coffer.node.folder.VitalFileWatch;
 import coffer.node.folder.mirror.Home;
@@ -21,6 +22,7 @@ import coffer.node.folder.mirror.Mirrors;
 import coffer.node.folder.part.Part;
 import coffer.node.folder.part.PartRounds;
 import coffer.node.folder.part.StoreParts;
+import coffer.node.runtime.DiskErrors;
 import coffer.node.runtime.clock.NodeClock;
 import coffer.node.runtime.dispatch.CarrierWatch;
 import coffer.node.runtime.machine.Machine;
@@ -29,8 +31,10 @@ import coffer.node.storage.disk.Disk;
 import coffer.node.storage.drive.DriveStatus;
 import coffer.node.storage.drive.Drives;
 import coffer.node.storage.replica.MinRedundancy;
+import coffer.worker.Worker;
 import coffer.worker.WorkerStatus;
 import coffer.worker.Workers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -51,6 +55,7 @@ public final class Node implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Node.class);
 
   private static final long SLOW_STOP_S = 3;
+  private static final Duration ROOM_INTERVAL = Duration.ofSeconds(1);
   private static final Duration SEAL_INTERVAL =
       Duration.ofMillis(Long.getLong("coffer.seal.check.ms", 60_000));
 
@@ -149,19 +154,32 @@ public final class Node implements AutoCloseable {
     // Runs in the background, since it is needed only later.
     CompletableFuture.runAsync(Disk::loadLibrary, StartupFutures.ASIDE);
     var damaged = new HashSet<Path>();
+    boolean ranOutOfRoom = false;
     while (true) {
       var node = create.apply(Home.chooseEvenIfReadOnly(settings, damaged));
       try {
-        return node.start(earlier);
+        return node.start(earlier, ranOutOfRoom);
       } catch (RuntimeException failed) {
         node.drain.hurry();
         node.close();
+        if (!ranOutOfRoom && node.lacksRoom(failed)) {
+          LOG.warn("cannot start for writing: {}", Reason.of(failed));
+          ranOutOfRoom = true;
+          continue;
+        }
         if (!node.home.isToBlame(failed) || !damaged.add(node.folder())) {
           throw failed;
         }
         LOG.error("cannot start from {}, trying a mirror: {}", node.folder(), Reason.of(failed));
       }
     }
+  }
+
+  /** Whether the start has failed on a full disk, where a start for reading can succeed. */
+  private boolean lacksRoom(RuntimeException failure) {
+    return DiskErrors.isFull(failure)
+        && Overlay.isPossibleFor(home.settings())
+        && !Headroom.allowsWrites(folder());
   }
 
   /** The folder with its keys, log and index: the data folder, or a mirror of it. */
@@ -186,14 +204,16 @@ public final class Node implements AutoCloseable {
     }
   }
 
-  private Started start(Optional<String> earlier) {
+  private Started start(Optional<String> earlier, boolean ranOutOfRoom) {
     stopWith("locks of the drives", home);
     stopWith(
         "watch of virtual threads",
         workers.every(
             CarrierWatch.INTERVAL, "watch of virtual threads", new CarrierWatch()::check));
     earlier.ifPresent(this::requireStore);
-    var settings = writableSettings();
+    boolean full =
+        Overlay.isPossibleFor(home.settings()) && (ranOutOfRoom || Headroom.isExhausted(folder()));
+    var settings = writableSettings(full);
     settings.clients().certificate().ifPresent(certificate -> certificate.open(clock.instant()));
     var joining = settings.cluster().flatMap(ClusterSettings::join);
     if (joining
@@ -295,6 +315,15 @@ public final class Node implements AutoCloseable {
     base.others()
         .ifPresent(others -> stopWith("notice of the stop", others.health()::announceStop));
     ready = true;
+    if (full) {
+      stopWith(
+          "wait for room",
+          workers
+                  .add("wait for room", this::restartIfRoom)
+                  .retrying(ROOM_INTERVAL)
+                  .wakeIn(ROOM_INTERVAL)
+              ::stop);
+    }
     // Started late, since both cores are busy until then.
     if (settings.s3()) {
       StartupFutures.ASIDE.execute(JitWarmup::run);
@@ -305,23 +334,45 @@ public final class Node implements AutoCloseable {
         port,
         kept,
         settings.tls() && settings.clients().certificate().isEmpty()
-            ? base.authority().map(authority -> authority.certificateFile().toString())
+            ? base.authority()
+                .map(authority -> lastingPath(authority.certificateFile(), folder).toString())
             : Optional.empty());
   }
 
+  /** Prefers the original of a file in an overlay, since the overlay ends with the next restart. */
+  private Path lastingPath(Path file, DataFolder opened) {
+    var original = folder().resolve(opened.path().relativize(file));
+    return Files.exists(original) ? original : file;
+  }
+
+  private Duration restartIfRoom() {
+    if (!Headroom.allowsWrites(folder())) {
+      return ROOM_INTERVAL;
+    }
+    LOG.warn("the disk of {} has room again", folder());
+    restart();
+    return Worker.DONE;
+  }
+
   /** The settings with a folder that can be written: the node's own, or an overlay of it. */
-  private NodeSettings writableSettings() {
-    if (!Overlay.isNeededFor(folder())) {
+  private NodeSettings writableSettings(boolean full) {
+    boolean readOnly = Overlay.isNeededFor(folder());
+    if (!readOnly && !full) {
       VitalFiles.mendSecretsInUse(home.settings());
       return home.settings();
+    }
+    if (!readOnly) {
+      // The drives are opened in place, and get new files as soon as they have room.
+      DataFolder.requireOwner(folder());
     }
     var overlay = Overlay.of(home.settings(), home.folderOfCommands());
     stopWith("overlay of the data folder", overlay);
     home.freeze();
     LOG.error(
-        "STARTING FOR READING ONLY, because {} is on a read-only file system. Temporary files and"
+        "STARTING FOR READING ONLY, because {} is on a {} file system. Temporary files and"
             + " the audit log are in {}",
         folder(),
+        readOnly ? "read-only" : "full",
         overlay.settings().data());
     return overlay.settings();
   }

@@ -190,7 +190,8 @@ public record ClusterStatus(
   /** This status for a standalone node that was started for reading. */
   public ClusterStatus asReadOnly() {
     var summary =
-        "The store is on a read-only file system: it serves reads and refuses all writes.";
+        "The store was started on a full or read-only disk: it serves reads and refuses all"
+            + " writes.";
     return with(ConditionKind.STORE_READ_ONLY.of(1, summary), layout, backlogs);
   }
 

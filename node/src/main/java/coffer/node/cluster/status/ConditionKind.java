@@ -44,8 +44,9 @@ public enum ConditionKind {
           + " does. If the file system stays read-only, restart a standalone node to back it up."),
   STORE_READ_ONLY(
       Severity.ERROR,
-      "Save the store with \"coffer backup\". Then repair or replace the disk, and restart the"
-          + " node."),
+      "If the disk is full, remove other files or enlarge it, and the node restarts itself."
+          + " Otherwise save the store with \"coffer backup\", repair or replace the disk, and"
+          + " restart the node."),
   DISK_FULL(
       Severity.ERROR,
       "Delete objects, enlarge the disk, or add drives or nodes. If deletes fail too, remove other"

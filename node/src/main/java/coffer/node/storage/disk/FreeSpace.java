@@ -41,6 +41,9 @@ public final class FreeSpace {
   /** Kept for the files of the databases and logs, or a tenth of few. */
   private static final long RESERVE_INODES_MAX = 1024;
 
+  /** With fewer inodes, the log and the index cannot begin their next files. */
+  private static final long LAST_INODES = 16;
+
   private final Path folder;
   private final FileStore disk;
   private final long reserveBytes;
@@ -49,6 +52,7 @@ public final class FreeSpace {
   private volatile long checkedAtNanos;
   private volatile boolean full;
   private volatile boolean outOfInodes;
+  private volatile boolean hasLastInodes = true;
 
   private FreeSpace(Path folder, FileStore disk, long totalBytes) throws IOException {
     this.folder = folder;
@@ -110,7 +114,7 @@ public final class FreeSpace {
    * use the reserve, so it is the index that has taken the first half.
    */
   public boolean forObjectsElsewhere() {
-    return usable() >= reserveBytes / 2;
+    return usable() >= reserveBytes / 2 && hasLastInodes;
   }
 
   /** Whether there is room for small metadata changes. */
@@ -136,8 +140,10 @@ public final class FreeSpace {
       } catch (IOException failed) {
         throw new ChunkStoreException(ChunkStoreException.Kind.FAILED, Reason.of(failed));
       }
+      var counted = Inodes.of(folder);
+      hasLastInodes = counted.filter(inodes -> inodes.free() < LAST_INODES).isEmpty();
       outOfInodes =
-          Inodes.of(folder)
+          counted
               .filter(
                   inodes ->
                       inodes.free() < Math.min(RESERVE_INODES_MAX, inodes.total() / SCARCE_PART))

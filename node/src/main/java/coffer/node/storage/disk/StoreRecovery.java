@@ -29,11 +29,11 @@ import org.slf4j.LoggerFactory;
 /**
  * The faults of a {@link ChunkStore}, and its way back from them.
  *
- * <p>A failed write or flush, a read-only file system, and damage that reaches beyond single chunks
- * are faults. A store with a fault serves reads and refuses new pieces. Once the disk takes a trial
- * write, the store opens its files again with {@link OpenMode#RECOVER}, after a {@link
- * DatabaseSalvage} if the database is damaged. The fault ends when the journal has moved to new
- * tables.
+ * <p>A failed write or flush, a read-only file system, a disk too full to open the store, and
+ * damage that reaches beyond single chunks are faults. A store with a fault serves reads and
+ * refuses new pieces. Once the disk takes a trial write, the store opens its files again with
+ * {@link OpenMode#RECOVER}, after a {@link DatabaseSalvage} if the database is damaged. The fault
+ * ends when the journal has moved to new tables.
  *
  * <p>Any thread may report a failure. Only the store's maintenance examines and recovers.
  */
@@ -68,6 +68,7 @@ final class StoreRecovery {
   static boolean isFault(Exception failure) {
     return DiskErrors.isIoError(failure)
         || DiskErrors.isWriteProtected(failure)
+        || DiskErrors.isFull(failure)
         || isDamage(failure);
   }
 

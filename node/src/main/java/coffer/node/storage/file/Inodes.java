@@ -44,6 +44,11 @@ public record Inodes(long total, long free) {
     return STATVFS.getNow(Optional.empty()).flatMap(statvfs -> of(folder, statvfs));
   }
 
+  /** As {@link #of}, but has an answer in the first moments of the process too. */
+  public static Optional<Inodes> await(Path folder) {
+    return STATVFS.join().flatMap(statvfs -> of(folder, statvfs));
+  }
+
   private static Optional<Inodes> of(Path folder, MethodHandle statvfs) {
     try (var arena = Arena.ofConfined()) {
       MemorySegment path = arena.allocateFrom(folder.toString());

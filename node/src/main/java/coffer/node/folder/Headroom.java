@@ -1,0 +1,45 @@
+package coffer.node.folder;
+
+import coffer.node.folder.part.Part;
+import coffer.node.storage.disk.FreeSpace;
+import coffer.node.storage.file.Inodes;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+/** Whether the disks with a folder's keys, log and index have room for writes. Methods block. */
+public final class Headroom {
+  /** With fewer bytes or inodes, a start would run out of them half way, or soon after. */
+  private static final long START_BYTES = 8L << 20;
+
+  private static final long START_INODES = 16;
+
+  /** Far more than the files that a start creates. */
+  private static final long WRITE_INODES = 128;
+
+  private Headroom() {}
+
+  /** Whether so little is free that a start for writing is not worth a try. */
+  public static boolean isExhausted(Path home) {
+    return parts(home).anyMatch(part -> lacks(part, START_BYTES, START_INODES));
+  }
+
+  /** Whether a node could start, and its index would then take changes. */
+  public static boolean allowsWrites(Path home) {
+    return parts(home).noneMatch(part -> lacks(part, bytesForWrites(part), WRITE_INODES));
+  }
+
+  private static long bytesForWrites(Path part) {
+    return Math.max(START_BYTES, FreeSpace.lastPartOf(part.toFile().getTotalSpace()));
+  }
+
+  private static boolean lacks(Path part, long bytes, long inodes) {
+    // A folder that is missing or cannot be measured has a size of 0.
+    var disk = part.toFile();
+    return (disk.getTotalSpace() > 0 && disk.getUsableSpace() < bytes)
+        || Inodes.await(part).filter(counted -> counted.free() < inodes).isPresent();
+  }
+
+  private static Stream<Path> parts(Path home) {
+    return Stream.of(Part.KEYS, Part.LOG, Part.INDEX).map(part -> part.in(home));
+  }
+}
