@@ -109,6 +109,35 @@ final class UnwritableStoreIT {
     }
   }
 
+  @Test
+  void blobsThatNeedReadOnlyDrivesAreAvailableAndKeepTheseDrives() throws Exception {
+    try (var first = LoopDisk.make(512L << 20);
+        var second = LoopDisk.make(512L << 20);
+        var server =
+            StartedServer.embeddedIn(
+                folder.resolve("data"), "--drive=" + first.folder(), "--drive=" + second.folder());
+        var s3 = server.s3()) {
+      var data = "--data=" + server.data();
+      HealthPages.await(() -> Coffer.run("status", data), said -> said.contains("code 2+1"));
+      s3.createBucket(b -> b.bucket(BUCKET));
+      SIZES.forEach(size -> put(s3, "k" + size, size));
+      server.stop();
+      first.makeReadOnly();
+      second.makeReadOnly();
+      server.startAgain();
+
+      HealthPages.await(
+          () -> Coffer.run("status", data),
+          said ->
+              said.contains("BLOBS_ON_READ_ONLY_DRIVES")
+                  && said.contains("unavailable: 0, lost: 0"));
+      assertReadable(s3);
+      var refusal = Coffer.run("drive", "remove", first.folder().toString(), data);
+      assertTrue(refusal.contains("only with drives that take no writes"), refusal);
+      assertSucceeds("check", "--deep", data);
+    }
+  }
+
   /** The first size is stored in the index, and the second in the drive's journal. */
   @ParameterizedTest
   @ValueSource(ints = {15 << 10, 400 << 10})

@@ -32,7 +32,7 @@ final class StorageRoutes {
             base.disk(),
             settings.drives(),
             new RemoteFolders(settings.fileSystems().values()),
-            () -> status.get().blobs(),
+            status,
             layouts::objectionToDraining)
         .addTo(api);
     new LayoutRoutes(layouts::answer).addTo(api);

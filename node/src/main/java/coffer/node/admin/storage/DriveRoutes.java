@@ -5,7 +5,8 @@ import coffer.admin.AdminCall;
 import coffer.admin.AdminException;
 import coffer.admin.AdminRoute;
 import coffer.kms.stage.Reason;
-import coffer.node.cluster.status.BlobCounts;
+import coffer.node.cluster.status.ClusterStatus;
+import coffer.node.cluster.status.ConditionKind;
 import coffer.node.cluster.status.DriveReport;
 import coffer.node.runtime.Count;
 import coffer.node.storage.drive.DriveException;
@@ -27,14 +28,14 @@ import org.jspecify.annotations.Nullable;
  * The operations on a node's drives. A drive is named by its id, its folder or {@code data}.
  *
  * @param configured the further drives that the settings name
- * @param blobs the state of the store's blobs now
+ * @param status the status of the store now
  * @param objectionToDraining why the drain of the drive with an id must not begin, if so
  */
 public record DriveRoutes(
     Drives drives,
     List<Path> configured,
     RemoteFolders remoteFolders,
-    Supplier<BlobCounts> blobs,
+    Supplier<ClusterStatus> status,
     Function<String, Optional<String>> objectionToDraining) {
 
   /** The code of a refusal that {@code force} overrides. */
@@ -161,12 +162,25 @@ public record DriveRoutes(
    * that are known to need it would be reported as lost, although it may only be unmounted.
    */
   private void requireDispensable(DriveStatus drive, boolean force) {
-    var unavailable = drive.state().isFault() && !force ? blobs.get().unavailable() : null;
+    if (drive.state().isFault() && !force) {
+      requireDispensable(drive.path(), status.get());
+    }
+  }
+
+  private static void requireDispensable(Path drive, ClusterStatus status) {
+    var unavailable = status.blobs().unavailable();
     if (unavailable != null && unavailable > 0) {
       throw forceRequired(
           ("%s cannot be read now, and may be lost with %s: bring back drives or nodes"
                   + " first, or give the drive up with --force")
-              .formatted(Count.of(unavailable, "blob"), drive.path()));
+              .formatted(Count.of(unavailable, "blob"), drive));
+    }
+    long onReadOnlyDrives = status.countOf(ConditionKind.BLOBS_ON_READ_ONLY_DRIVES);
+    if (onReadOnlyDrives > 0) {
+      throw forceRequired(
+          ("%s can be read only with drives that take no writes, and may be lost with %s: add"
+                  + " drives and wait for the repair, or give the drive up with --force")
+              .formatted(Count.of(onReadOnlyDrives, "blob"), drive));
     }
   }
 

@@ -40,7 +40,9 @@ record Remainder(boolean unplanned, long left, long lost, long stranded) {
         leaving.alive() && leaving.drives().stream().noneMatch(DriveReport::outOfService);
     long lost = Objects.requireNonNullElse(status.blobs().lost(), 0L);
     long unavailable = Objects.requireNonNullElse(status.blobs().unavailable(), 0L);
-    long unreadable = vouches ? lost : lost + unavailable;
+    // Its drives that serve only reads would leave with it.
+    long onReadOnlyDrives = status.countOf(ConditionKind.BLOBS_ON_READ_ONLY_DRIVES);
+    long unreadable = vouches ? lost : lost + unavailable + onReadOnlyDrives;
     long lacking =
         layout.isPresent()
             ? lackingPieces(status, nodeId, unreadable)

@@ -157,7 +157,7 @@ final class Agreements {
     }
     var state = verdict.of(specimen, slots, sound, duty.basis().hasGaps());
     return allTold || state == Holding.State.WHOLE
-        ? Optional.of(new Holding(slots, sound, List.of(), state))
+        ? Optional.of(new Holding(slots, sound, List.of(), List.of(), state))
         : Optional.empty();
   }
 

@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param estimated whether the count is still running: the readable blobs are extrapolated, and of
  *     the others there are at least so many
  * @param margin of the readable blobs in {@code states}; absent from earlier versions
+ * @param onReadOnlyDrives those of the blobs at risk that are readable only with drives that take
+ *     no writes; 0 from earlier versions
  */
 public record Census(
     String group,
@@ -31,7 +33,8 @@ public record Census(
     Map<Holding.State, Long> states,
     Map<String, Long> lacking,
     boolean estimated,
-    @Nullable Margin margin) {
+    @Nullable Margin margin,
+    long onReadOnlyDrives) {
 
   /**
    * The nodes of a group at the time of a count.

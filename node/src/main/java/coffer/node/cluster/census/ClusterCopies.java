@@ -25,6 +25,7 @@ import java.util.stream.IntStream;
  *
  * <pre>
  * known           the pieces of the blobs, as {@link NodeCopies.Held}
+ * readable        the same, with those on drives that serve only reads
  * verify/CHUNK    one byte: 1 if that chunk of the piece is sound
  * doubt/GROUP     nothing
  * </pre>
@@ -37,6 +38,7 @@ public final class ClusterCopies implements NodeCopies, PeerHandler {
   public static final String PATH = "/copies/";
 
   private static final String KNOWN = "known";
+  private static final String READABLE = "readable";
   private static final String SHARE = "share";
   private static final String VERIFY = "verify/";
   private static final String DOUBT = "doubt/";
@@ -44,6 +46,9 @@ public final class ClusterCopies implements NodeCopies, PeerHandler {
 
   /** The status with which a node refuses a path that it does not know. */
   private static final int NO_HANDLER = 503;
+
+  /** The status with which a node refuses a question that is malformed, or new to it. */
+  private static final int MALFORMED = 400;
 
   private static final Set<Integer> MISSING_OR_DAMAGED = Set.of(404, 410);
 
@@ -76,6 +81,21 @@ public final class ClusterCopies implements NodeCopies, PeerHandler {
                             .mapToObj(blobIds::get)
                             .toList())
                 .thenApply(copies -> new Held(copies, Set.of(), false)));
+  }
+
+  @Override
+  public CompletionStage<Held> readablePieces(Member node, List<String> blobIds) {
+    if (isSelf(node)) {
+      return own.readablePieces(node, blobIds);
+    }
+    // Release 0.4.0 does not know the question, and reads no drive that is out of service.
+    return call(node, READABLE, blobIds)
+        .thenApply(Held::decode)
+        .exceptionallyCompose(
+            failed ->
+                status(failed) == MALFORMED
+                    ? pieces(node, blobIds)
+                    : CompletableFuture.failedStage(failed));
   }
 
   @Override
@@ -138,7 +158,7 @@ public final class ClusterCopies implements NodeCopies, PeerHandler {
           .<Answer>thenApply(Answer.Whole::new)
           .exceptionally(failed -> new Answer.Refused(429, "the disk does not answer"));
     } catch (IllegalArgumentException malformed) {
-      return CompletableFuture.completedStage(new Answer.Refused(400, "malformed"));
+      return CompletableFuture.completedStage(new Answer.Refused(MALFORMED, "malformed"));
     }
   }
 
@@ -156,6 +176,9 @@ public final class ClusterCopies implements NodeCopies, PeerHandler {
     var self = members.self();
     if (question.equals(KNOWN)) {
       return own.pieces(self, blobIds).thenApply(Held::encode);
+    }
+    if (question.equals(READABLE)) {
+      return own.readablePieces(self, blobIds).thenApply(Held::encode);
     }
     var pieceId = PieceId.parse(blobIds.getFirst()).text();
     if (question.startsWith(VERIFY)) {

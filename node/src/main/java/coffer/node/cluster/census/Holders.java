@@ -17,7 +17,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -94,6 +96,7 @@ public final class Holders {
     final Set<String> seen = new HashSet<>();
     final Set<Slot> sound = new LinkedHashSet<>();
     final Set<Slot> damaged = new LinkedHashSet<>();
+    final Set<Slot> readable = new LinkedHashSet<>();
 
     Search(String blobId) {
       this.blobId = blobId;
@@ -102,8 +105,20 @@ public final class Holders {
 
     Holding holding(boolean unasked) {
       var good = sound.stream().filter(slot -> !damaged.contains(slot)).toList();
-      return new Holding(
-          slots, good, List.copyOf(damaged), verdict.of(blobId, slots, good, unasked));
+      var state = verdict.of(blobId, slots, good, unasked);
+      if (!state.isReadable()) {
+        var readOnly =
+            readable.stream()
+                .filter(slot -> !sound.contains(slot) && !damaged.contains(slot))
+                .toList();
+        // A drive that takes no writes is no redundancy, however many pieces it adds.
+        var atRisk =
+            new Holding(slots, good, List.copyOf(damaged), readOnly, Holding.State.AT_RISK);
+        if (verdict.of(blobId, slots, atRisk.readable(), unasked).isReadable()) {
+          return atRisk;
+        }
+      }
+      return new Holding(slots, good, List.copyOf(damaged), List.of(), state);
     }
 
     boolean lacksRedundancy() {
@@ -128,6 +143,13 @@ public final class Holders {
     var doubtful = learn(open, (_, _) -> true).stream().filter(Search::needsSecondLook).toList();
     for (var node : members) {
       ask(node, doubtful);
+    }
+    var unreadable =
+        doubtful.stream().filter(blob -> !blob.holding(false).state().isReadable()).toList();
+    for (var node : members) {
+      if (withAbsentDrives.contains(node.nodeId())) {
+        ask(node, unreadable, nodes::readablePieces, blob -> blob.readable);
+      }
     }
     boolean unasked = anyUnasked();
     return all.stream().map(blob -> blob.holding(unasked)).toList();
@@ -154,13 +176,25 @@ public final class Holders {
   }
 
   private void ask(Member node, List<Search> blobs) throws InterruptedException {
+    ask(node, blobs, nodes::pieces, blob -> blob.sound);
+  }
+
+  /**
+   * @param found the set to which a blob's undamaged pieces are added
+   */
+  private void ask(
+      Member node,
+      List<Search> blobs,
+      BiFunction<Member, List<String>, CompletionStage<NodeCopies.Held>> question,
+      Function<Search, Set<Slot>> found)
+      throws InterruptedException {
     if (blobs.isEmpty()) {
       return;
     }
     // Two versions of an object may share a blob.
     var byId = new HashMap<String, List<Search>>();
     blobs.forEach(blob -> byId.computeIfAbsent(blob.blobId, _ -> new ArrayList<>()).add(blob));
-    var answer = answer(node, () -> nodes.pieces(node, List.copyOf(byId.keySet())));
+    var answer = answer(node, () -> question.apply(node, List.copyOf(byId.keySet())));
     if (answer.isEmpty()) {
       return;
     }
@@ -171,7 +205,7 @@ public final class Holders {
       var slot = new Slot(PieceId.parse(text), node.nodeId());
       boolean damaged = answer.get().damaged().contains(text);
       byId.getOrDefault(slot.piece().blobId(), List.of())
-          .forEach(blob -> (damaged ? blob.damaged : blob.sound).add(slot));
+          .forEach(blob -> (damaged ? blob.damaged : found.apply(blob)).add(slot));
     }
   }
 

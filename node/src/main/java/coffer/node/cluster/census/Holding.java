@@ -2,15 +2,19 @@ package coffer.node.cluster.census;
 
 import coffer.node.peer.placement.Slot;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The pieces of one blob, as the nodes have reported them.
  *
  * @param slots the pieces that it should have, and their nodes
  * @param sound the complete pieces without known damage, on nodes that answer
+ * @param readOnly the sound pieces on drives that serve only reads, if the blob is readable only
+ *     with these
  * @param state see {@link Verdict}
  */
-public record Holding(List<Slot> slots, List<Slot> sound, List<Slot> damaged, State state) {
+public record Holding(
+    List<Slot> slots, List<Slot> sound, List<Slot> damaged, List<Slot> readOnly, State state) {
 
   /** The states of a blob, from good to bad. */
   public enum State {
@@ -41,6 +45,12 @@ public record Holding(List<Slot> slots, List<Slot> sound, List<Slot> damaged, St
     slots = List.copyOf(slots);
     sound = List.copyOf(sound);
     damaged = List.copyOf(damaged);
+    readOnly = List.copyOf(readOnly);
+  }
+
+  /** The pieces that a download can use. */
+  public List<Slot> readable() {
+    return Stream.concat(sound.stream(), readOnly.stream()).toList();
   }
 
   /** The slots without a sound piece. */

@@ -50,6 +50,11 @@ public interface NodeCopies {
    */
   CompletionStage<Held> pieces(Member node, List<String> blobIds);
 
+  /** As {@link #pieces}, with those on drives that are out of service but still serve reads. */
+  default CompletionStage<Held> readablePieces(Member node, List<String> blobIds) {
+    return pieces(node, blobIds);
+  }
+
   /** Where the node holds just its share. The default tells nothing. */
   default CompletionStage<Agreement> agreement(Member node, ShareQuestion question) {
     return CompletableFuture.completedStage(Agreement.NONE);

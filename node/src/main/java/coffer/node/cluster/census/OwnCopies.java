@@ -10,6 +10,7 @@ import coffer.node.storage.repair.LocalCopies;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The answers of this node about its pieces, whichever node is named. */
@@ -21,9 +22,18 @@ public record OwnCopies(LocalBlobs local, LocalCopies known, OwnShare share) imp
 
   @Override
   public CompletionStage<Held> pieces(Member node, List<String> blobIds) {
+    return held(() -> local.piecesInService(blobIds));
+  }
+
+  @Override
+  public CompletionStage<Held> readablePieces(Member node, List<String> blobIds) {
+    return held(() -> local.pieces(blobIds));
+  }
+
+  private CompletionStage<Held> held(Supplier<CompletionStage<List<HeldBlob>>> lookup) {
     boolean absentBefore = local.drivesAbsent() > 0;
-    return local
-        .piecesInService(blobIds)
+    return lookup
+        .get()
         .thenApply(
             held -> {
               var pieces = held.stream().map(HeldBlob::blobId).toList();

@@ -12,11 +12,13 @@ final class Tally {
   private final Map<State, Long> states = new EnumMap<>(State.class);
   private final Map<String, Long> lacking = new HashMap<>();
   private Margin margin = Margin.UNLIMITED;
+  private long onReadOnlyDrives;
 
   /** Counts so many blobs that are held alike. */
   void add(Holding blob, long times, Verdict verdict) {
     if (times > 0 && blob.state() != State.WHOLE) {
       margin = margin.and(verdict.margin(blob));
+      onReadOnlyDrives += blob.readOnly().isEmpty() ? 0 : times;
       states.merge(blob.state(), times, Long::sum);
       blob.lacking().forEach(slot -> lacking.merge(slot.nodeId(), times, Long::sum));
     }
@@ -27,6 +29,7 @@ final class Tally {
    */
   void add(Tally other, double factor) {
     margin = margin.and(other.margin);
+    onReadOnlyDrives += other.onReadOnlyDrives;
     other.states.forEach(
         (state, blobs) ->
             states.merge(
@@ -42,6 +45,6 @@ final class Tally {
   }
 
   Census census(String group, Census.Basis basis, long blobs, boolean estimated) {
-    return new Census(group, basis, blobs, states, lacking, estimated, margin);
+    return new Census(group, basis, blobs, states, lacking, estimated, margin, onReadOnlyDrives);
   }
 }

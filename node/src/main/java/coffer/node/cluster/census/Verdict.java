@@ -109,11 +109,13 @@ public final class Verdict {
 
   /** What a blob survives; one that cannot be read has nothing left to lose. */
   Margin margin(Holding blob) {
-    return forms(blob.slots(), blob.sound()).stream()
-        .filter(form -> form.spare() >= 0)
-        .map(this::margin)
-        .reduce(Margin::or)
-        .orElse(Margin.UNLIMITED);
+    var margin =
+        forms(blob.slots(), blob.readable()).stream()
+            .filter(form -> form.spare() >= 0)
+            .map(this::margin)
+            .reduce(Margin::or)
+            .orElse(Margin.UNLIMITED);
+    return blob.readOnly().isEmpty() ? margin : margin.and(Margin.atMost(0));
   }
 
   private Margin margin(Form form) {

@@ -148,7 +148,7 @@ final class GroupCheck {
 
   /** Reads all pieces, and tells the nodes whose piece is not what they thought. */
   private boolean read(BlobRow blob, Holding known) throws IOException, InterruptedException {
-    var pieces = Stream.concat(known.sound().stream(), known.damaged().stream()).toList();
+    var pieces = Stream.concat(known.readable().stream(), known.damaged().stream()).toList();
     var reads = new PieceReads(pieces, blob.storedBytes());
     for (int chunk = 0; reads.isReadable() && chunk < reads.chunks(); chunk++) {
       reads.read(chunk, holders::verify);
@@ -161,7 +161,7 @@ final class GroupCheck {
     holders.tell(
         Stream.concat(pieces.stream(), lacking.stream())
             .distinct()
-            .filter(piece -> reads.isBad(piece) == known.sound().contains(piece))
+            .filter(piece -> reads.isBad(piece) == known.readable().contains(piece))
             .toList());
     if (reads.isReadable()) {
       badPieces +=

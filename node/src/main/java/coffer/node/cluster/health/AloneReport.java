@@ -75,7 +75,8 @@ final class AloneReport implements Members {
             census.states(),
             Map.of(ID, lacking),
             census.estimated(),
-            census.margin()));
+            census.margin(),
+            census.onReadOnlyDrives()));
   }
 
   static Census.Basis basis(ClusterMap map, Scope scope, int drivesAbsent) {

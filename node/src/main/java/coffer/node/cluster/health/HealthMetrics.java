@@ -83,6 +83,7 @@ public final class HealthMetrics {
       Stream.of(
               ConditionKind.BLOBS_LOST,
               ConditionKind.BLOBS_UNAVAILABLE,
+              ConditionKind.BLOBS_ON_READ_ONLY_DRIVES,
               ConditionKind.BLOBS_AT_RISK,
               ConditionKind.BLOBS_DEGRADED,
               ConditionKind.BLOBS_MISPLACED,

@@ -178,6 +178,10 @@ final class BlobHealth {
                 in(State.UNAVAILABLE),
                 "no intact copy and too few shards within reach, and cannot be read now."),
             about(
+                ConditionKind.BLOBS_ON_READ_ONLY_DRIVES,
+                sum(Census::onReadOnlyDrives),
+                "too few pieces in service, but can be read with drives that take no writes."),
+            about(
                 ConditionKind.BLOBS_AT_RISK,
                 in(State.AT_RISK),
                 "no copy or shard to spare: one more failure can cause a loss."),

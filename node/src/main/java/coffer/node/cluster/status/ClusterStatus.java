@@ -187,6 +187,14 @@ public record ClusterStatus(
     return with(ConditionKind.KEYS_STILL_NEEDED.of(doomed.objects(), summary), layout, backlogs);
   }
 
+  /** The count of a condition, or 0 if the store does not have it. */
+  public long countOf(ConditionKind kind) {
+    return conditions.stream()
+        .filter(condition -> condition.name().equals(kind.name()))
+        .mapToLong(Condition::count)
+        .sum();
+  }
+
   /** This status for a standalone node that was started for reading. */
   public ClusterStatus asReadOnly() {
     var summary =

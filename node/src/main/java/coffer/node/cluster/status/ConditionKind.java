@@ -103,6 +103,10 @@ public enum ConditionKind {
       Severity.WARNING,
       "\"coffer drive list --data DIR\" on that node shows the cause. Add a drive, or cancel the"
           + " drain by adding this one again."),
+  BLOBS_ON_READ_ONLY_DRIVES(
+      Severity.WARNING,
+      "Keep these drives mounted. Add drives to which repair can copy the pieces, or save the store"
+          + " with \"coffer backup\"."),
   BLOBS_AT_RISK(
       Severity.WARNING,
       "Bring back or replace the nodes and drives that are down, and stop no others. These blobs"

@@ -251,9 +251,12 @@ final class Drive implements DriveChoice.Seat {
   private void update(Runnable change) {
     Condition before;
     Condition after;
+    boolean readsChanged;
     synchronized (this) {
       before = condition;
+      boolean wasReadable = readable != null;
       change.run();
+      readsChanged = wasReadable != (readable != null);
       var state = present();
       after =
           new Condition(
@@ -269,6 +272,10 @@ final class Drive implements DriveChoice.Seat {
         LOG.info("{} is {}", this, after.state().label());
       }
       set.changed(before.state().inService() != after.state().inService());
+    }
+    if (readsChanged && before.state().isFault() && after.state().isFault()) {
+      // It stays out of service, but the count of the readable blobs is out of date.
+      set.changed(true);
     }
   }
 

@@ -23,7 +23,7 @@ final class CensusPausesTest {
     var basis = new Census.Basis("", List.of(), List.of(), Map.of());
     return Optional.of(
         new Census(
-            "region", basis, all, Map.of(Holding.State.DEGRADED, blobs), Map.of(), false, null));
+            "region", basis, all, Map.of(Holding.State.DEGRADED, blobs), Map.of(), false, null, 0));
   }
 
   private long secondsAfter(Duration took, Optional<Census> result) {

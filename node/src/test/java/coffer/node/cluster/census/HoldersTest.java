@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import coffer.node.cluster.census.Holding.State;
+import coffer.node.cluster.census.NodeCopies.Held;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.placement.ClusterMap;
@@ -43,6 +44,7 @@ final class HoldersTest {
 
   private final Set<Member> down = new HashSet<>();
   private final Set<Member> withAbsentDrive = new HashSet<>();
+  private final Map<Member, Held> withReadOnlyDrive = new HashMap<>();
   private final List<Member> asked = new ArrayList<>();
   private Consumer<Member> onAsked = node -> {};
 
@@ -54,6 +56,11 @@ final class HoldersTest {
       return down.contains(node)
           ? CompletableFuture.failedStage(new PeerException(PeerException.Kind.UNKNOWN, 0, "down"))
           : CompletableFuture.completedStage(Held.decode(held(node).encode()));
+    }
+
+    @Override
+    public CompletionStage<Held> readablePieces(Member node, List<String> blobIds) {
+      return CompletableFuture.completedStage(withReadOnlyDrive.getOrDefault(node, held(node)));
     }
 
     private Held held(Member node) {
@@ -78,6 +85,28 @@ final class HoldersTest {
     return new Holders(new Nodes(), REGION, ClusterMap.hashed(members), List.of())
         .of(List.of(BLOB))
         .getFirst();
+  }
+
+  @Test
+  void soundCopiesOnReadOnlyDrivesAreReadableButNoRedundancy() throws InterruptedException {
+    withAbsentDrive.addAll(targets);
+    targets.forEach(
+        node -> withReadOnlyDrive.put(node, new Held(List.of(BLOB), Set.of(BLOB), true)));
+    assertEquals(State.UNAVAILABLE, holding().state());
+
+    withReadOnlyDrive.replaceAll((_, _) -> new Held(List.of(BLOB), Set.of(), true));
+    assertEquals(Set.copyOf(holding().lacking()), Set.copyOf(holding().readable()));
+    var map = ClusterMap.hashed(members);
+    var tally = new Tally();
+    tally.add(holding(), 1, new Verdict(map, REGION));
+    var census =
+        tally.census(REGION.id(), Census.Basis.of(map, REGION, _ -> true, _ -> 1), 1, false);
+    assertEquals(Map.of(State.AT_RISK, 1L), census.states());
+    assertEquals(1, census.onReadOnlyDrives());
+    assertEquals(0, new Verdict(map, REGION).margin(holding()).nodes());
+
+    copies.put(targets.getFirst(), true);
+    assertEquals(List.of(), holding().readOnly());
   }
 
   @Test

@@ -175,7 +175,7 @@ final class ReportingNodes {
   void counted(Map<State, Long> states, Map<String, Long> lacking, boolean estimated) {
     var basis = CensusDuties.basis(new Scope.Region(), reports());
     node("a").censuses =
-        List.of(new Census("region", basis, 100, states, lacking, estimated, margin));
+        List.of(new Census("region", basis, 100, states, lacking, estimated, margin, 0));
   }
 
   ClusterStatus status() {
