@@ -6,8 +6,6 @@ import coffer.node.runtime.DiskErrors;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
-import coffer.node.storage.ShardSums;
-import coffer.node.storage.StoredRange;
 import coffer.node.storage.file.BlobFiles;
 import coffer.node.storage.file.NewBlobFile;
 import coffer.node.storage.file.WriteMode;
@@ -58,6 +56,7 @@ final class ChunkStore implements AutoCloseable {
   private final ShelvedBlobs shelved;
   private final StoredCatalogue catalogue;
   private final JournalMover mover;
+  private final ChunkReads reads = new ChunkReads(this);
   private volatile StoreContents contents;
 
   /** Whether the contents are closed, also after a failed recovery. Guarded by the lease. */
@@ -164,68 +163,17 @@ final class ChunkStore implements AutoCloseable {
 
   /** Reads one chunk; fails with {@link Kind#MISSING} if it does not exist. */
   byte[] read(BlobId blob, int chunk) {
-    return read(blob, chunk, ChunkReading.UNVERIFIED);
+    return reads.read(blob, chunk, ChunkReading.UNVERIFIED);
   }
 
   /** As {@link #read}; fails with {@link Kind#DAMAGED} if its checksum on disk is wrong. */
   byte[] readVerified(BlobId blob, int chunk) {
-    return read(blob, chunk, ChunkReading.VERIFIED);
+    return reads.read(blob, chunk, ChunkReading.VERIFIED);
   }
 
-  byte[] read(BlobId blob, int chunk, ChunkReading how) {
-    return blob.isShard() && blob.lane() == BlobId.Lane.PACKED
-        ? PackedShard.cellIn(blob, stored(blob, chunk, how.intoNewArray()))
-        : stored(blob, chunk, how);
-  }
-
-  /** Only a file can be read in part. RocksDB reads and verifies whole values. */
-  byte[] readRange(BlobId blob, StoredRange range) {
-    return blob.lane() == BlobId.Lane.FILE
-        ? reading(db -> found(files.readRange(blob, range), blob, range.firstChunk()))
-        : range.copyFrom(read(blob, range.firstChunk()));
-  }
-
-  private byte[] stored(BlobId blob, int chunk, ChunkReading how) {
-    return reading(
-        db -> {
-          try {
-            var bytes =
-                switch (blob.lane()) {
-                  case PACKED -> packed().read(db, blob, chunk, how);
-                  case LARGE -> how.of(db, db.tables, ChunkLayout.chunkKey(blob, chunk));
-                  case FILE -> how.of(files, blob, chunk, writeMode);
-                };
-            if (bytes == null && blob.lane() != BlobId.Lane.FILE && !db.hasAllWrites()) {
-              throw new ChunkStoreException(Kind.CLOSED, "the database of the drive is damaged");
-            }
-            return found(bytes, blob, chunk);
-          } catch (ChunkStoreException missingOrDamaged) {
-            seen(db, blob, 0);
-            throw missingOrDamaged;
-          }
-        });
-  }
-
-  /** The sums that a shard was finished with. */
-  ShardSums sums(BlobId shard) {
-    return shard.lane() == BlobId.Lane.PACKED
-        ? PackedShard.sumsIn(shard, stored(shard, 0, ChunkReading.VERIFIED))
-        : reading(db -> files.sums(shard));
-  }
-
-  /** The entries of packed blobs change with their rows, and need no correction. */
-  private int seen(ChunkDatabase db, BlobId blob, int chunks) {
-    if (blob.lane() != BlobId.Lane.PACKED && isWritable()) {
-      shelved.seen(db, blob, chunks);
-    }
-    return chunks;
-  }
-
-  private static byte[] found(byte @Nullable [] bytes, BlobId blob, int chunk) {
-    if (bytes == null) {
-      throw new ChunkStoreException(Kind.MISSING, "chunk " + chunk + " of blob " + blob);
-    }
-    return bytes;
+  /** The other ways to read. */
+  ChunkReads reads() {
+    return reads;
   }
 
   /**
@@ -256,13 +204,7 @@ final class ChunkStore implements AutoCloseable {
 
   /** Number of the blob's chunks if it is complete here, else 0. */
   int held(BlobId blob) {
-    return use(
-        db ->
-            switch (blob.lane()) {
-              case PACKED -> packed().held(db, blob);
-              case LARGE -> seen(db, blob, BlobTables.held(db, blob));
-              case FILE -> seen(db, blob, files.held(blob));
-            });
+    return reads.held(blob);
   }
 
   /** As {@link Disk#eraseDeleted}. */
@@ -470,17 +412,6 @@ final class ChunkStore implements AutoCloseable {
       }
       throw failed;
     }
-  }
-
-  private <T> T reading(Use<T> read) {
-    return use(
-        db -> {
-          try {
-            return read.with(db);
-          } catch (IOException failed) {
-            throw ChunkStoreException.ofRead(failed);
-          }
-        });
   }
 
   /** Runs {@code use} while preventing the database from being closed. */

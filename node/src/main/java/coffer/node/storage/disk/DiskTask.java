@@ -68,14 +68,14 @@ sealed interface DiskTask<T> {
   record Read(BlobId piece, int chunk, ChunkReading how) implements DiskTask<byte[]> {
     @Override
     public byte[] run(ChunkStore store) {
-      return store.read(piece, chunk, how);
+      return store.reads().read(piece, chunk, how);
     }
   }
 
   record ReadRange(BlobId piece, StoredRange range) implements DiskTask<byte[]> {
     @Override
     public byte[] run(ChunkStore store) {
-      return store.readRange(piece, range);
+      return store.reads().readRange(piece, range);
     }
   }
 
@@ -89,7 +89,7 @@ sealed interface DiskTask<T> {
   record Sums(BlobId shard) implements DiskTask<ShardSums> {
     @Override
     public ShardSums run(ChunkStore store) {
-      return store.sums(shard);
+      return store.reads().sums(shard);
     }
   }
 

@@ -53,7 +53,7 @@ final class ChunkStoreTest {
   private static void assertReadInto(ChunkStore store, BlobId blob, byte[] chunk) {
     for (int longer : new int[] {-1, 0, 1}) {
       var array = new byte[chunk.length + longer];
-      var read = store.read(blob, 0, ChunkReading.into(() -> array));
+      var read = store.reads().read(blob, 0, ChunkReading.into(() -> array));
       assertArrayEquals(chunk, read);
       assertEquals(longer == 0, read == array);
     }
@@ -230,10 +230,11 @@ final class ChunkStoreTest {
   void verifiedReadsBypassCache() throws IOException {
     try (var store = ChunkStore.open(folder, CLOCK)) {
       var blob = write(store, random(9 * CHUNK));
-      store.read(blob, 0, ChunkReading.VERIFIED);
+      store.reads().read(blob, 0, ChunkReading.VERIFIED);
       damage(table(), CHUNK / 2);
       var damaged =
-          assertThrows(ChunkStoreException.class, () -> store.read(blob, 0, ChunkReading.VERIFIED));
+          assertThrows(
+              ChunkStoreException.class, () -> store.reads().read(blob, 0, ChunkReading.VERIFIED));
       assertEquals(Kind.DAMAGED, damaged.kind());
     }
   }

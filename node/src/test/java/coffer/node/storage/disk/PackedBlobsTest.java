@@ -266,7 +266,7 @@ final class PackedBlobsTest {
           assertEquals(chunks, held.get(blob));
           for (int chunk = 0; chunk < chunks; chunk++) {
             var array = new byte[CHUNK];
-            var read = store.read(blob, chunk, ChunkReading.into(() -> array));
+            var read = store.reads().read(blob, chunk, ChunkReading.into(() -> array));
             assertArrayEquals(bytes(number + chunk), read);
             assertEquals(true, read == array);
           }

@@ -118,7 +118,7 @@ class PiecesOnDiskTest {
       assertTrue(Files.notExists(file(shard)));
       assertArrayEquals(CELL, store.read(shard, 0));
       assertArrayEquals(CELL, store.readVerified(shard, 0));
-      assertEquals(sums(shard.piece().number()), store.sums(shard));
+      assertEquals(sums(shard.piece().number()), store.reads().sums(shard));
     }
   }
 
