@@ -95,6 +95,7 @@ final class UnwritableStoreIT {
       Supplier<String> status = () -> Coffer.run("status", "--data=" + server.data());
       HealthPages.await(
           status, said -> said.contains("STORE_READ_ONLY") && said.contains("DISK_FULL"));
+      assertSucceeds("backup", "--data=" + server.data(), "--to=" + folder.resolve("backup"));
 
       Folders.delete(disk.folder().resolve("ballast"));
       HealthPages.await(

@@ -6,6 +6,7 @@ import coffer.node.backup.format.BlobList;
 import coffer.node.backup.service.NodeCall.Listed;
 import coffer.node.backup.service.NodeCall.SavedFile;
 import coffer.node.config.DataFolder;
+import coffer.node.folder.Headroom;
 import coffer.node.index.IndexBackup;
 import coffer.node.index.SavedIndex;
 import coffer.node.index.record.Extent;
@@ -55,10 +56,14 @@ public final class FrozenIndexes {
     return data.resolve(FOLDER).resolve(checked(job));
   }
 
-  /** Whether the node could delete what this process makes in its folder, and not as with sudo. */
+  /**
+   * Whether this process can make files in the node's folder that the node could delete, and not as
+   * with sudo.
+   */
   public static boolean isOwn(Path data) throws IOException {
     return Files.isWritable(data)
         && !ReadOnlyMount.holds(data)
+        && Headroom.allowsWrites(data)
         && Files.getOwner(data).getName().equals(ProcessUser.name());
   }
 
