@@ -32,8 +32,8 @@ class Exit:
 class Host:
     hang_seconds: float = 150
 
-    def __init__(self, checkout: Path, compiled: Path, folder: Path) -> None:
-        self.command = [str(LAUNCHER), "run", str(checkout), str(compiled)]
+    def __init__(self, checkout: Path, compiled: Path, folder: Path, short_lived: bool = True) -> None:
+        self.command = [str(LAUNCHER), "run", str(checkout), str(compiled), "short" if short_lived else "long"]
         self.folder = folder
         self.log = folder / "cell.log"
         self.log.touch()

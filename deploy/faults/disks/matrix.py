@@ -103,7 +103,7 @@ def run(options: argparse.Namespace) -> int:
     with tempfile.TemporaryDirectory(prefix="coffer-disks-") as folder:
         if subprocess.run([LAUNCHER, "build", checkout, folder]).returncode != 0:
             raise Failure(f"cannot build the node host for {checkout}")
-        settings = Settings(checkout, Path(folder).resolve(), logs, options.timeout, options.all_logs)
+        settings = Settings(checkout, Path(folder).resolve(), logs, options.timeout, options.all_logs, short_lived=bool(options.sample))
         with ProcessPoolExecutor(options.jobs, multiprocessing.get_context("fork"), worker.end_with_parent) as pool:
             try:
                 return run_cells(pool, settings, options)

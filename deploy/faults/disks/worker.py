@@ -34,6 +34,7 @@ class Settings:
     logs: Path
     timeout: float
     all_logs: bool
+    short_lived: bool
 
 
 @dataclass(frozen=True)
@@ -54,7 +55,7 @@ def end_with_parent() -> None:
 def own_host(settings: Settings) -> Host:
     kernel.enter_namespaces()
     mount_empty(settings.folder / "disks")
-    host = Host(settings.checkout, settings.folder, settings.folder / "disks")
+    host = Host(settings.checkout, settings.folder, settings.folder / "disks", settings.short_lived)
     Finalize(host, host.kill, exitpriority=0)
     logging.basicConfig(filename=host.log, level=logging.INFO, format="%(asctime)s %(message)s")
     return host
