@@ -51,9 +51,47 @@ jvm_options+=(-XX:CompileCommand=quiet)
 for method in com.sun.crypto.provider.{GHASH::processBlocks,GHASH::update,CounterMode::crypt}; do
   jvm_options+=("-XX:CompileCommand=CompileThresholdScaling,$method,0.02" "-XX:CompileCommand=BackgroundCompilation,$method,false")
 done
+
+# find_cgroups ROOT CONTROLLER: sets cgroups to the folders of this process's cgroup and of those above it, its own first.
+find_cgroups() {
+  local controllers path mount='' group
+  cgroups=()
+  [[ ! -r "$1/proc/self/cgroup" ]] || while IFS=: read -r _ controllers path; do
+    if [[ ",$controllers," == *",$2,"* ]]; then
+      mount=$1/sys/fs/cgroup/$2 group=${path%/}
+    elif [[ -z "$controllers$mount" ]]; then
+      mount=$1/sys/fs/cgroup group=${path%/}
+    fi
+  done < "$1/proc/self/cgroup"
+  while [[ -n "$mount" ]]; do
+    # A container may see its own cgroup as the root, and yet be told its whole path.
+    [[ ! -d "$mount$group" ]] || cgroups+=("$mount$group")
+    [[ "$group" == */* ]] || break
+    group=${group%/*}
+  done
+}
+
+# has_few_cores ROOT: succeeds if the machine, a CPU set or a container's CPU limit allows at most four cores.
+has_few_cores() {
+  local cgroups cgroup quota period
+  # These variables are meant for other programs, but nproc would obey them.
+  [[ "$(OMP_NUM_THREADS='' OMP_THREAD_LIMIT='' nproc 2> /dev/null)" != [1-4] ]] || return 0
+  find_cgroups "$1" cpu
+  for cgroup in "${cgroups[@]}"; do
+    quota='' period=''
+    if [[ -r "$cgroup/cpu.max" ]]; then
+      read -r quota period < "$cgroup/cpu.max"
+    elif [[ -r "$cgroup/cpu.cfs_quota_us" ]]; then
+      quota=$(< "$cgroup/cpu.cfs_quota_us") period=$(< "$cgroup/cpu.cfs_period_us")
+    fi
+    [[ "$quota $period" =~ ^[0-9]+\ [0-9]+$ ]] && ((quota <= 4 * period)) && return 0
+  done
+  return 1
+}
+
 # Overrides for the commands that run no node.
 command_options=()
-if [[ "$(getconf _NPROCESSORS_ONLN 2> /dev/null)" == [1-4] ]]; then
+if has_few_cores ''; then
   # With few cores the compiler takes its time from requests, for minutes after each start. Less inlining saves two thirds
   # of that time, and costs a warm node a few percent.
   jvm_options+=(-XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6)
@@ -67,32 +105,21 @@ fi
 # The limit of its own cgroup is meant for it. A machine, or a cgroup above, is shared with other programs: of that it
 # takes the usual share, and half of what there is above 32 GiB.
 find_share() {
-  local system=${1:-} name kib controllers group mount files file limit total=$usual_share own='' innermost
+  local system=${1:-} name kib cgroups cgroup file limit total=$usual_share own=''
   if [[ -r "$system/proc/meminfo" ]]; then
     read -r name kib _ < "$system/proc/meminfo"
     [[ "$name" != MemTotal: ]] || total=$((kib >> 10))
   fi
-  [[ ! -r "$system/proc/self/cgroup" ]] || while IFS=: read -r _ controllers group; do
-    case ",$controllers," in
-      ,,) mount=$system/sys/fs/cgroup files='memory.max memory.high' ;;
-      *,memory,*) mount=$system/sys/fs/cgroup/memory files=memory.limit_in_bytes ;;
-      *) continue ;;
-    esac
-    # A container may see its own cgroup as the root, and yet be told its whole path.
-    group=${group%/} innermost=yes
-    while true; do
-      for file in $files; do
-        limit=
-        [[ ! -r "$mount$group/$file" ]] || read -r limit < "$mount$group/$file" || true
-        [[ "$limit" =~ ^[0-9]{1,18}$ ]] && ((limit >> 20 < total)) || continue
-        total=$((limit >> 20))
-        [[ -z "$innermost" ]] || own=$total
-      done
-      [[ ! -d "$mount$group" ]] || innermost=
-      [[ "$group" == */* ]] || break
-      group=${group%/*}
+  find_cgroups "$system" memory
+  for cgroup in "${cgroups[@]}"; do
+    for file in "$cgroup"/memory.{max,high,limit_in_bytes}; do
+      limit=
+      [[ ! -r "$file" ]] || read -r limit < "$file" || true
+      [[ "$limit" =~ ^[0-9]{1,18}$ ]] && ((limit >> 20 < total)) || continue
+      total=$((limit >> 20))
+      [[ "$cgroup" != "${cgroups[0]}" ]] || own=$total
     done
-  done < "$system/proc/self/cgroup"
+  done
   share=$((total > 32768 ? usual_share + (total - 32768) / 2 : usual_share))
   # A machine of 2 GiB reports somewhat less.
   ((total >= usual_share * 9 / 10)) && [[ -z "$own" ]] || share=$total

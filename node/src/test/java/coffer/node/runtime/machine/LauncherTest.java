@@ -117,19 +117,55 @@ final class LauncherTest {
     assertEquals(USUAL, options("cluster", ""));
   }
 
-  @ParameterizedTest
-  @CsvSource({"echo 1, true", "echo 4, true", "echo 5, false", "echo 24, false", "false, false"})
-  void onlyMachinesWithFewCoresTuneTheCompilers(String getconf, boolean few) throws Exception {
+  /** Runs a command after {@code jvm.sh}, with another command in place of {@code nproc}. */
+  private String withCores(String nproc, String command) throws IOException {
     var script =
         """
         set -euo pipefail
-        getconf() { $0; }
+        nproc() { $0; }
         root=..
         . ../deploy/bin/jvm.sh
-        echo "${jvm_options[*]}"
         """;
+    return output(new ProcessBuilder("bash", "-c", script + command, nproc, system.toString()));
+  }
 
-    var options = output(new ProcessBuilder("bash", "-c", script, getconf));
+  private void assertFewCores(boolean few, String nproc) throws IOException {
+    assertEquals(
+        String.valueOf(few), withCores(nproc, "has_few_cores \"$1\" && echo true || echo false"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"echo 1, true", "echo 4, true", "echo 5, false", "echo 24, false", "false, false"})
+  void fourCoresAreFew(String nproc, boolean few) throws Exception {
+    assertFewCores(few, nproc);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0::/, cpu.max, 400000 100000, true",
+    "0::/, cpu.max, 450000 100000, false",
+    "0::/, cpu.max, max 100000, false",
+    "0::/pods/one, pods/cpu.max, 50000 100000, true",
+    "0::/pods/one, pods/other/cpu.max, 50000 100000, false",
+    "'3:cpu,cpuacct:/docker/1f', cpu/cpu.cfs_quota_us, 200000, true",
+    "'3:cpu,cpuacct:/docker/1f', cpu/cpu.cfs_quota_us, -1, false"
+  })
+  void cpuLimitCountsOnALargeMachine(String cgroup, String file, String limit, boolean few)
+      throws Exception {
+    machine(65_536, cgroup);
+    write("sys/fs/cgroup/cpu/cpu.cfs_period_us", 100_000);
+    write("sys/fs/cgroup/" + file, limit);
+
+    assertFewCores(few, "echo 64");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"echo 2", "echo 24"})
+  void onlyMachinesWithFewCoresTuneTheCompilers(String nproc) throws Exception {
+    // This test may itself run under a CPU limit.
+    boolean few = withCores(nproc, "has_few_cores '' && echo few").equals("few");
+
+    var options = withCores(nproc, "echo \"${jvm_options[*]}\"");
 
     assertTrue(options.contains("-Xmx"), options);
     assertEquals(few, options.contains("-XX:FreqInlineSize"), options);
