@@ -1,5 +1,6 @@
 package coffer.node.index.database;
 
+import coffer.node.runtime.BadInodes;
 import coffer.kms.durable.DurableFile;
 import coffer.node.index.row.RowChanges;
 import coffer.node.runtime.DamagedFile;
@@ -51,7 +52,7 @@ public record VitalRowFile(Path directory) {
   /** Reads up to the first record that is damaged or incomplete. Blocks. */
   public End read(Visitor visitor) throws IOException {
     var end = new End(0, INCOMPLETE);
-    if (Files.notExists(path())) {
+    if (Files.notExists(path()) || BadInodes.isBad(path())) {
       return end;
     }
     var file = new DamagedFile(path());

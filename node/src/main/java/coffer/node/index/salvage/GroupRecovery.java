@@ -1,5 +1,6 @@
 package coffer.node.index.salvage;
 
+import coffer.node.index.log.file.LogFiles;
 import coffer.kms.durable.DurableFile;
 import coffer.node.index.database.FolderSwap;
 import coffer.node.index.database.StoppedRows;
@@ -56,7 +57,9 @@ public final class GroupRecovery implements Closeable {
   /** Reads all files, and describes the first damage. It changes no more than a start does. */
   public Optional<String> findDamage() throws IOException {
     try {
-      StoppedRows.requireEntries(database, log.entries().purged());
+      FolderSwap.finish(database);
+LogFiles.requireInodes(database);
+StoppedRows.requireEntries(database, log.entries().purged());
       var flushed = StoppedRows.position(database);
       try (var rows = new StoppedRows(database)) {
         rows.verify();

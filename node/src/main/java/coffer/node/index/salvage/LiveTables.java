@@ -1,5 +1,6 @@
 package coffer.node.index.salvage;
 
+import coffer.node.runtime.BadInodes;
 import coffer.node.index.log.LogPosition;
 import coffer.node.index.row.PositionCodec;
 import coffer.node.index.row.RowBinding;
@@ -29,7 +30,7 @@ final class LiveTables {
    * @param purged the index of the last entry that the log has dropped
    */
   static DamagedDatabase open(Path database, Path view, long purged) throws IOException {
-    var files = Folders.list(database);
+    var files = Folders.list(database).stream().filter(file -> !BadInodes.isBad(file)).toList();
     for (var file : files) {
       if (RowFiles.holdsRows(file)) {
         link(file, view);

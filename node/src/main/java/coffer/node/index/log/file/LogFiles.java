@@ -1,5 +1,6 @@
 package coffer.node.index.log.file;
 
+import coffer.node.runtime.BadInodes;
 import coffer.kms.durable.DurableFile;
 import coffer.kms.stage.Reason;
 import coffer.node.index.log.DamagedLogException;
@@ -49,7 +50,8 @@ public final class LogFiles {
    */
   public static void check(Path group, LogPosition durable, LogPosition acknowledged)
       throws IOException {
-    var last = LogPosition.NONE;
+    requireInodes(group.resolve("current"));
+var last = LogPosition.NONE;
     var next = -1L;
     for (var segment : SegmentFile.in(group.resolve("current"))) {
       if (next >= 0 && segment.first() != next) {
@@ -124,7 +126,13 @@ public final class LogFiles {
     }
   }
 
-  /** The last entry of a checked log, if it has one. */
+  /** Throws a {@link DamagedLogException} if a file in the folder has a bad inode. */
+public static void requireInodes(Path folder) throws IOException {
+var unreadable = BadInodes.in(folder);
+if (!unreadable.isEmpty()) { throw new DamagedLogException(unreadable.getFirst() + " cannot be opened"); }
+}
+
+/** The last entry of a checked log, if it has one. */
   public static Optional<LogPosition> last(Path folder) throws IOException {
     for (var segment : SegmentFile.in(folder).reversed()) {
       var found = LogSegment.read(segment.path(), segment.first());

@@ -1,5 +1,6 @@
 package coffer.node.index.log.file;
 
+import coffer.node.runtime.BadInodes;
 import coffer.kms.durable.DurableFile;
 import coffer.node.index.log.LogPosition;
 import coffer.node.runtime.DamagedFile;
@@ -89,7 +90,8 @@ public record LogSegment(long entries, LogPosition last, long damagedAt, boolean
 
   /** Visits the intact entries of a segment, and skips damaged and unreadable bytes. */
   public static void forEachIntact(SegmentFile segment, Visitor visitor) throws IOException {
-    var file = new DamagedFile(segment.path());
+    if (BadInodes.isBad(segment.path())) { return; }
+var file = new DamagedFile(segment.path());
     var bytes = ByteBuffer.wrap(file.read(0, Math.toIntExact(file.size())));
     long next = segment.first();
     int lastEnd = HEADER.length;

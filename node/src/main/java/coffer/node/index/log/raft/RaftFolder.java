@@ -1,5 +1,6 @@
 package coffer.node.index.log.raft;
 
+import coffer.node.runtime.BadInodes;
 import coffer.kms.durable.DurableFile;
 import coffer.kms.rootkey.VitalFile;
 import coffer.node.index.log.DamagedLogException;
@@ -166,7 +167,7 @@ public record RaftFolder(Path directory) {
       for (var file : files) {
         // The folder may be the root of a file system.
         if (!file.endsWith("lost+found")) {
-          Folders.delete(file);
+          BadInodes.deleteOrSetAside(file);
         }
       }
     }

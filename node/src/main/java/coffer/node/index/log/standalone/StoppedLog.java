@@ -1,5 +1,6 @@
 package coffer.node.index.log.standalone;
 
+import coffer.node.runtime.BadInodes;
 import coffer.kms.durable.DurableFile;
 import coffer.node.index.log.DamagedLogException;
 import coffer.node.index.log.LogPosition;
@@ -36,7 +37,7 @@ public record StoppedLog(Path raft, String group) {
   }
 
   public boolean exists() {
-    return Files.isDirectory(segments());
+    return Files.isDirectory(segments().resolveSibling(""));
   }
 
   public SegmentEntries entries() {
@@ -85,10 +86,8 @@ public record StoppedLog(Path raft, String group) {
    */
   public void restartAt(LogPosition end) throws IOException {
     var peer = folder().peer();
-    DurableFile.createFolders(segments());
-    for (var file : Folders.list(segments())) {
-      Folders.delete(file);
-    }
+    BadInodes.deleteOrSetAside(segments());
+DurableFile.createFolders(segments());
     var voters = StandaloneVote.form(segments(), peer);
     long term = Math.max(voters.getTerm(), end.term());
     LogFiles.writeVote(segments(), term, peer.toString());
