@@ -43,7 +43,7 @@ final class ThreadsTest {
           "DigestThreads CalculationThreads CodingResources",
           "a pool or queue for the I/O of requests",
           """
-          SerialExecutor StalledTaskWatcher FileThreads JournalMover DelayedFsync LogMirror
+          SerialExecutor StalledTaskWatcher FileThreads JournalMover DelayedFsync LogMirror VotedTerm
           DriveThread LogQueue ReplicatedOutboxes AuditHistory HttpPeerCalls OutboundClient\
           """,
           "the proof that virtual threads still run",

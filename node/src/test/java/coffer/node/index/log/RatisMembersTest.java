@@ -1,5 +1,7 @@
 package coffer.node.index.log;
 
+import coffer.node.runtime.mark.TwoSlotFile;
+import coffer.node.index.log.raft.RaftFolder;
 import static coffer.node.index.log.TestCluster.await;
 import static coffer.node.index.log.TestCluster.awaitTexts;
 import static coffer.node.index.log.TestCluster.change;
@@ -141,6 +143,23 @@ final class RatisMembersTest {
   }
 
   @Test
+void leaderAndItsVoterRecordTheirVotes() throws IOException {
+try (var cluster = new TestCluster(folder)) {
+var voters = cluster.formed("a", "b");
+TestCluster.stop(voters);
+voters.forEach(TestCluster.Member::start);
+cluster.awaitLeader();
+TestCluster.stop(voters);
+for (var voter : voters) {
+var log = new RaftFolder(voter.directory).log(RaftFolder.groupId(TestCluster.GROUP));
+try (var copy = TwoSlotFile.open(log.resolveSibling("voted-term"), 1)) {
+assertTrue(copy.number(0) > 1, voter.name);
+}
+}
+}
+}
+
+@Test
   void replicaWithDamagedLogRejoinsWithNewId() throws IOException {
     try (var cluster = new TestCluster(folder)) {
       var voters = cluster.formed("a", "b", "c");

@@ -143,7 +143,14 @@ if (!unreadable.isEmpty()) { throw new DamagedLogException(unreadable.getFirst()
     return Optional.empty();
   }
 
-  /** Replaces the term and the vote of a closed log. */
+  /** The properties {@code term} and {@code votedFor} of a checked log. */
+public static Properties readVote(Path folder) throws IOException {
+var vote = new Properties();
+vote.load(new StringReader(Files.readString(folder.resolve("raft-meta"))));
+return vote;
+}
+
+/** Replaces the term and the vote of a closed log. */
   public static void writeVote(Path folder, long term, String votedFor) throws IOException {
     var vote = new Properties();
     vote.setProperty("term", Long.toString(term));

@@ -114,7 +114,8 @@ public final class MutualTlsRpc implements RpcType {
      */
     @Override
     public void run() throws IOException {
-      while (isRunning() && gates.awaitsTruncation(getServer())) {
+      gates.recordVote(getServer());
+while (isRunning() && gates.awaitsTruncation(getServer())) {
         LockSupport.parkNanos(TRUNCATION_POLL_NANOS);
       }
       super.run();

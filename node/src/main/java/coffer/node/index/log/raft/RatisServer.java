@@ -137,7 +137,8 @@ public final class RatisServer implements ReplicatedLogs {
                     id, followers, voter -> entry.getValue().terms().ask(entry.getKey(), voter)),
                 mark,
                 new SnapshotInstall(entry.getKey(), entry.getValue())));
-        ForcedQuorum.applyIfRequested(folder, entry.getKey(), entry.getValue().applier().durable());
+        new VotedTerm(folder.group(id)).restore(folder.peer().toString());
+ForcedQuorum.applyIfRequested(folder, entry.getKey(), entry.getValue().applier().durable());
         LogFiles.requireVoters(folder.log(id));
       }
       var properties = RatisSettings.properties(folder.directory(), transport);

@@ -60,8 +60,7 @@ final class StandaloneVote {
     if (Files.notExists(file)) {
       throw new DamagedLogException(file + " is missing");
     }
-    var vote = new Properties();
-    vote.load(new StringReader(Files.readString(file, StandardCharsets.UTF_8)));
+    var vote = LogFiles.readVote(folder);
     return Math.max(FIRST_TERM, Long.parseLong(vote.getProperty("term")));
   }
 }
