@@ -19,9 +19,10 @@ import picocli.CommandLine.Option;
     name = "recover",
     description = {
       "Salvages a damaged index, or forms a new quorum after most voters were lost.",
-      "On a stopped standalone node, it checks the log and the index, saves what can be read, and"
-          + " abandons missing parts. In a cluster, start all surviving nodes, then run this on the"
-          + " data folder of one of them. It shows what may be lost and asks for confirmation."
+      "On a stopped node, it checks each log and index that no other node has, saves what can be"
++ " read, and abandons missing parts. For a new quorum, start all surviving nodes, then"
++ " run this on the data folder of one of them. It shows what may be lost and asks for"
++ " confirmation."
     })
 final class RecoverCommand implements Runnable, Operator {
   /** A node that restarts itself, as survivors do, is away for up to 20 s. */

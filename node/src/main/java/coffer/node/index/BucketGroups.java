@@ -1,5 +1,6 @@
 package coffer.node.index;
 
+import coffer.node.peer.Member;
 import coffer.node.index.call.IndexCalls;
 import coffer.node.index.group.IndexGroup;
 import coffer.node.index.quota.Quotas;
@@ -91,4 +92,7 @@ final class BucketGroups {
     members.ifPresent(known -> known.all().forEach(member -> zones.add(member.zone())));
     return zones;
   }
+
+/** Whether a node holds a replica of the group, or is about to. */
+static boolean hasReplica(Member node, String group) { return group.equals(REGION) || group.equals(ofZone(node.zone())); }
 }

@@ -168,7 +168,11 @@ final class ClusterCalls {
     return !member.nodeId().equals(settings.self().nodeId());
   }
 
-  /** The other nodes that may know the group's leader. */
+  private boolean isOnlyMember(String group) {
+return candidates(group).stream().noneMatch(other -> BucketGroups.hasReplica(other, group));
+}
+
+/** The other nodes that may know the group's leader. */
   private List<Member> candidates(String group) {
     var known =
         group.startsWith(ZONE_PREFIX)
@@ -207,7 +211,8 @@ final class ClusterCalls {
         (group, of) ->
             scrubbers.add(care(group, Objects.requireNonNull(ownRows.get(group)), of.log())));
     own.values().forEach(group -> group.requireOfNewBlobs(this::isRedundant));
-    histories.onOutvoted(restart);
+    ownRows.forEach((group, rows) -> rows.copyVitalRowsWhile(() -> isOnlyMember(group)));
+histories.onOutvoted(restart);
     scrubbers.forEach(RowScrubber::start);
     keepLevel(Objects.requireNonNull(own.get(BucketGroups.REGION)), restart);
   }

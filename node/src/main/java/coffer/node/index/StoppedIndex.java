@@ -1,5 +1,6 @@
 package coffer.node.index;
 
+import coffer.node.peer.Member;
 import coffer.kms.ring.KeyRing.Row;
 import coffer.node.index.database.EntryChain;
 import coffer.node.index.database.IndexRows;
@@ -71,23 +72,29 @@ public final class StoppedIndex {
         });
   }
 
-  /** The groups of a stopped standalone node, for {@code coffer recover}. */
-  public static List<GroupRecovery> recoveries(Path data, String zone, BindingKey key) {
-    var bound = new BoundRows(Optional.of(key));
-    var groups = new ArrayList<GroupRecovery>();
-    folders(data, zone)
-        .forEach(
-            (group, folder) ->
-                groups.add(
-                    new GroupRecovery(
-                        folder,
-                        new StoppedLog(data.resolve("raft"), group),
-                        new GroupKeys(
-                            bound.bindings(group).getFirst(),
-                            new EntryChain(bound.entryKey(group)),
-                            key.allBound()))));
+/**
+ * The groups of which a stopped node has the only replica, for {@code coffer recover}. A salvage of any other would make its replicas differ.
+ *
+ * @param otherNodes the rest of its cluster; absent for a standalone node
+ */
+public static List<GroupRecovery> recoveries(Path data, String zone, BindingKey key, Optional<List<Member>> otherNodes) throws IOException {
+var bound = new BoundRows(Optional.of(key));
+var groups = new ArrayList<GroupRecovery>();
+for (var folder : folders(data, zone).entrySet()) {
+var group = folder.getKey();
+var log = new StoppedLog(data.resolve("raft"), group);
+if (otherNodes.isEmpty() || isOnlyReplica(log, otherNodes.get())) {
+var keys = new GroupKeys(bound.bindings(group).getFirst(), new EntryChain(bound.entryKey(group)), otherNodes.isEmpty() && key.allBound());
+groups.add(new GroupRecovery(folder.getValue(), log, keys));
+}
+}
     return groups;
   }
+
+/** Asks both sources, since either may be outdated. */
+static boolean isOnlyReplica(StoppedLog log, List<Member> otherNodes) throws IOException {
+return otherNodes.stream().noneMatch(node -> BucketGroups.hasReplica(node, log.group())) && !log.hasOtherMembers();
+}
 
   /**
    * Does what needs the present key, before it is replaced: gives rows of older releases their

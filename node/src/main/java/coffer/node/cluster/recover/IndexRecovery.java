@@ -1,5 +1,6 @@
 package coffer.node.cluster.recover;
 
+import coffer.node.peer.Member;
 import coffer.kms.rootkey.RootKeys;
 import coffer.kms.stage.Reason;
 import coffer.node.cluster.rotation.FolderBinding;
@@ -24,7 +25,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The recovery of a stopped standalone node whose log or index is damaged. It turns to an intact
+ * The recovery of a stopped node whose log or index is damaged, for the groups that no other node has. It turns to an intact
  * mirror if there is one. Otherwise it salvages what can be read, with the operator's consent.
  */
 final class IndexRecovery {
@@ -78,7 +79,7 @@ final class IndexRecovery {
       parts.require(rootKey);
       for (var group :
           StoppedIndex.recoveries(
-              folder.path(), settings.zone(), new FolderBinding(rootKey, folder.path()))) {
+              folder.path(), settings.zone(), new FolderBinding(rootKey, folder.path()), folder.place().map(_ -> otherNodes(folder)))) {
         boolean checked = parts.flaws().isEmpty() ? !group.isAbsent() : group.exists();
         var damage = checked ? group.findDamage() : Optional.<String>empty();
         if (damage.isPresent()) {
@@ -90,7 +91,16 @@ final class IndexRecovery {
     return damaged;
   }
 
-  private static void salvage(List<GroupRecovery> groups, Home home, Operator operator)
+  private static List<Member> otherNodes(DataFolder folder) {
+return folder.peers().stream().filter(node -> !node.nodeId().equals(folder.nodeId())).toList();
+}
+
+/** Whether the node is standalone, or alone in its zone. */
+static boolean appliesTo(DataFolder folder, String zone) {
+return folder.place().isEmpty() || otherNodes(folder).stream().noneMatch(node -> node.zone().equals(zone));
+}
+
+private static void salvage(List<GroupRecovery> groups, Home home, Operator operator)
       throws IOException {
     var settings = home.settings();
     var lostAndFound =

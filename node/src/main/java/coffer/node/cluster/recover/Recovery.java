@@ -58,7 +58,9 @@ public final class Recovery {
     if (home.isEmpty()) {
       return;
     }
-    if (DataFolder.openUnlocked(home.get().data()).place().isPresent()
+    var folder = DataFolder.openUnlocked(home.get().data());
+new Fence(folder).requireAdmitted();
+if (!IndexRecovery.appliesTo(folder, home.get().zone())
         || !IndexRecovery.run(configured, operator)) {
       run(home.get(), patience, operator);
     } else if (!recoveredParts(Home.find(configured), operator)) {

@@ -1,5 +1,6 @@
 package coffer.node.index.database;
 
+import java.util.function.BooleanSupplier;
 import coffer.kms.durable.DurableFile;
 import coffer.kms.stage.Reason;
 import coffer.node.index.log.DamagedLogException;
@@ -223,8 +224,10 @@ public final class IndexRows implements LogApplier, AutoCloseable {
   /** Marks the end of the replay: later entries do not come from the disk. */
   public void replayed() {
     replaying = false;
-    vitalRows.start(log);
-  }
+    copyVitalRowsWhile(() -> true); }
+
+/** Starts to keep {@link VitalRows}, once the log is open. The test must not block. */
+public void copyVitalRowsWhile(BooleanSupplier onlyReplica) { vitalRows.start(log, onlyReplica); }
 
   /** Encodes the log entry for the changes; for callers that propose one at a time. */
   public byte[] entry(RowChanges changes) {
@@ -403,7 +406,8 @@ public final class IndexRows implements LogApplier, AutoCloseable {
       if (at.index() < applied.index()) {
         throw new IOException("the snapshot is older than the applied entries");
       }
-      database.replaceBy(staged, health::leftClosed);
+      vitalRows.invalidate();
+database.replaceBy(staged, health::leftClosed);
       configuration.changing();
       configuration.changed(use.rocks().getLatestSequenceNumber());
       counters.replace();

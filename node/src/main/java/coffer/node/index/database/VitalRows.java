@@ -1,5 +1,6 @@
 package coffer.node.index.database;
 
+import java.util.function.BooleanSupplier;
 import coffer.kms.durable.DurableFile;
 import coffer.kms.stage.Reason;
 import coffer.node.index.log.LoggedEntries;
@@ -25,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a second copy of a standalone node's rows of keys, identities, buckets and layouts, in a
+ * While a group has no other replica, keeps a second copy of its rows of keys, identities, buckets, members and layouts, in a
  * {@link VitalRowFile} beside the tables. Without it, one bad block could take a key with all its
  * objects, or bring back a deleted access key. Only a salvage reads the copy.
  *
@@ -36,7 +37,7 @@ import org.slf4j.LoggerFactory;
 public final class VitalRows {
   private static final Logger LOG = LoggerFactory.getLogger(VitalRows.class);
   private static final List<Byte> KINDS =
-      List.of(RowKeys.BUCKET, RowKeys.KEY_RING, RowKeys.FOUNDER);
+      List.of(RowKeys.BUCKET, RowKeys.KEY_RING, RowKeys.MEMBER, RowKeys.FOUNDER);
   private static final int PAGE_BYTES = 1 << 20;
 
   private final VitalRowFile file;
@@ -44,6 +45,7 @@ public final class VitalRows {
   private final RowWrites writes;
   private final LongSupplier applied;
   private volatile boolean started;
+private volatile BooleanSupplier onlyReplica = () -> false;
 
   /** Whether the file has every change that was applied. */
   private volatile boolean current;
@@ -69,7 +71,8 @@ public final class VitalRows {
   }
 
   /** If the tables are damaged or the disk is full, the copy of the last run is continued. */
-  void start(LoggedEntries log) {
+  void start(LoggedEntries log, BooleanSupplier onlyReplica) {
+this.onlyReplica = onlyReplica;
     started = true;
     if (!attempt(this::rewrite)) {
       attempt(_ -> catchUp(log));
@@ -141,6 +144,10 @@ public final class VitalRows {
 
   /** Records durably that the copy has every entry so far. */
   void flush() {
+if (started && !onlyReplica.getAsBoolean()) {
+try { delete(); } catch (IOException failed) { warn(failed); }
+return;
+}
     attempt(
         _ -> {
           if (current && flushedIndex != applied.getAsLong()) {
@@ -173,14 +180,15 @@ public final class VitalRows {
 
   /** Leaves no deleted or replaced value in the copy. A node that keeps none deletes an old one. */
   public void erase() throws IOException {
-    if (!started) {
-      file.delete();
+    if (!onlyReplica.getAsBoolean()) { delete();
     } else if (!attempt(this::rewrite)) {
       throw new IOException("cannot write " + file.path());
     }
   }
 
-  private void rewrite(RocksDB rocks) throws IOException, RocksDBException {
+  private void delete() throws IOException { current = false; file.delete(); }
+
+private void rewrite(RocksDB rocks) throws IOException, RocksDBException {
     try (var channel =
         FileChannel.open(
             file.temporary(),
@@ -242,8 +250,7 @@ public final class VitalRows {
 
   private boolean attempt(Step step) {
     try {
-      return started
-          && writes.maintain(
+      return onlyReplica.getAsBoolean() && writes.maintain(
               "cannot read the index",
               rocks -> {
                 try {

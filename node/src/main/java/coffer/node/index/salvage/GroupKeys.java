@@ -6,6 +6,6 @@ import coffer.node.index.row.RowBinding;
 /**
  * The keys that authenticate the rows and the log entries of one group.
  *
- * @param required false while the log may have entries of a release that did not authenticate them
+ * @param required false if the log may have entries without a code, as in a cluster or from an earlier release
  */
 public record GroupKeys(RowBinding rows, EntryChain entries, boolean required) {}

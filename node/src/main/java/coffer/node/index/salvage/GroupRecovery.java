@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The recovery of one group of a stopped standalone node, whose log or tables are damaged. It
+ * The recovery of the only replica of a group, on a stopped node whose log or tables are damaged. It
  * builds a new database beside the old one, so that the operator sees the losses before anything is
  * replaced. It can be repeated after a crash. All methods block.
  */

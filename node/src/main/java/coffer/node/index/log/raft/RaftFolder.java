@@ -86,7 +86,7 @@ public record RaftFolder(Path directory) {
   }
 
   /** The folder of a group's {@link KeptLog}. */
-  Path kept(RaftGroupId id) {
+  public Path kept(RaftGroupId id) {
     return group(id).resolve("kept");
   }
 

@@ -1,5 +1,11 @@
 package coffer.node.index.log.standalone;
 
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import java.nio.file.NoSuchFileException;
+import java.util.stream.Stream;
+import java.util.List;
 import coffer.node.runtime.BadInodes;
 import coffer.kms.durable.DurableFile;
 import coffer.node.index.log.DamagedLogException;
@@ -19,7 +25,7 @@ import java.util.Optional;
 import org.apache.ratis.protocol.RaftGroupId;
 
 /**
- * The log of one group of a stopped standalone node, for its recovery. All methods block.
+ * The log of one group of a stopped node, for its recovery. All methods block.
  *
  * @param raft the folder of all logs
  */
@@ -44,7 +50,22 @@ public record StoppedLog(Path raft, String group) {
     return new SegmentEntries(segments());
   }
 
-  /** The last entry that is known to be acknowledged; empty if the watermark is lost. */
+  /** Whether the log names more than one member. It does not if its list of them is lost. */
+public boolean hasOtherMembers() throws IOException {
+try {
+var stored = Files.readAllBytes(segments().resolve("raft-meta.conf"));
+var members = LogEntryProto.parseFrom(stored).getConfigurationEntry();
+return Stream.of(members.getPeersList(), members.getOldPeersList(), members.getListenersList())
+.flatMap(List::stream).map(RaftPeerProto::getId).distinct().count() > 1;
+} catch (NoSuchFileException | InvalidProtocolBufferException lost) {
+return false;
+} catch (IOException failed) {
+if (DiskErrors.isIoError(failed)) { return false; }
+throw failed;
+}
+}
+
+/** The last entry that is known to be acknowledged; empty if the watermark is lost. */
   public Optional<LogPosition> acknowledged() throws IOException {
     if (Files.notExists(folder().mark(id()))) {
       return Optional.empty();
@@ -68,6 +89,12 @@ public record StoppedLog(Path raft, String group) {
    * @throws DamagedLogException when the node would refuse it
    */
   public void verify(LogPosition flushed) throws IOException {
+verifyFiles(flushed);
+StandaloneVote.term(segments(), folder().peer());
+}
+
+/** As {@link #verify}, whichever voters the log names. */
+public void verifyFiles(LogPosition flushed) throws IOException {
     // Without the watermark, the check would cut off damage as if a crash had left it.
     var mark =
         acknowledged()
@@ -77,7 +104,7 @@ public record StoppedLog(Path raft, String group) {
       throw new DamagedLogException(raft + " has no file " + id().getUuid() + ".formed");
     }
     LogFiles.check(segments().resolveSibling(""), flushed, mark);
-    StandaloneVote.term(segments(), folder().peer());
+LogFiles.requireVoters(segments());
   }
 
   /**
@@ -86,7 +113,8 @@ public record StoppedLog(Path raft, String group) {
    */
   public void restartAt(LogPosition end) throws IOException {
     var peer = folder().peer();
-    BadInodes.deleteOrSetAside(segments());
+    BadInodes.deleteOrSetAside(folder().kept(id()));
+BadInodes.deleteOrSetAside(segments());
 DurableFile.createFolders(segments());
     var voters = StandaloneVote.form(segments(), peer);
     long term = Math.max(voters.getTerm(), end.term());
