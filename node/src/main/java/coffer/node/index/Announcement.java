@@ -50,7 +50,12 @@ public final class Announcement {
             client.call(BucketGroups.ofZone(zone), barrier, deadline), (one, other) -> {});
   }
 
-  private static IndexClient client(PeerCalls calls, List<Member> seeds) {
+  /** As {@link #awaitQuorums}, for the region's group alone. */
+public static CompletionStage<?> awaitRegionQuorum(PeerCalls calls, List<Member> seeds, Duration deadline) {
+return client(calls, seeds).call(BucketGroups.REGION, new IndexCall.Barrier(Optional.empty()), deadline);
+}
+
+private static IndexClient client(PeerCalls calls, List<Member> seeds) {
     var known = List.copyOf(seeds);
     return new IndexClient(
         new IndexClient.Parts(

@@ -75,7 +75,7 @@ final class MemberStart {
     peering.keepPlace();
     joining.adoptDrives();
     var index =
-        new Refill(opened.parts(), peering)
+        new Refill(folder, opened.parts(), peering)
             .index(() -> opened.index(system, Optional.of(peering.indexSettings())));
     stopWith.accept("index", index);
     var fenceWatch = new FenceWatch(fence, index, peering.calls(), restart);

@@ -298,16 +298,23 @@ final class PeerEndpoint implements AutoCloseable {
     return succeeds(Announcement.awaitQuorums(calls, self.zone(), others(), ANNOUNCED_MAX));
   }
 
-  private static boolean succeeds(CompletionStage<?> stage) {
+  /** As {@link #othersHaveQuorum}, for the region's group alone. */
+boolean othersHaveRegionQuorum() { return succeeds(Announcement.awaitRegionQuorum(calls, others(), ANNOUNCED_MAX)); }
+
+private static boolean succeeds(CompletionStage<?> stage) {
     return stage.handle((answer, failure) -> failure == null).toCompletableFuture().join();
   }
 
   /** Deletes the logs and the Raft peer id. */
   void forgetReplicas() throws IOException {
-    // First, since a founder without logs would form its groups a second time.
+    stopFounding();
+RatisServer.forget(raft(folder));
+}
+
+/** Call before a log is deleted, since a founder without it would form the group a second time. */
+void stopFounding() {
     place = new Place(place.host(), place.port(), false, false);
     folder.save(place);
-    RatisServer.forget(raft(folder));
   }
 
   /** Announces a new Raft peer id, so that the leaders add this node as a new replica. */

@@ -155,7 +155,20 @@ public record RaftFolder(Path directory) {
     }
   }
 
-  /** See {@link RatisServer#forget}. */
+  /** Deletes the peer id and all files of one group. The server must be closed. */
+public void forget(RaftGroupId id) throws IOException {
+// From this step on, a start refuses the group, so a crash cannot leave it half forgotten.
+Files.deleteIfExists(formedFile(id));
+DurableFile.forceFolder(directory);
+VitalFile.delete(directory.resolve(PEER));
+DurableFile.forceFolder(directory);
+for (var file : Folders.list(directory)) {
+if (file.getFileName().toString().startsWith(id.getUuid().toString())) { BadInodes.deleteOrSetAside(file); }
+}
+DurableFile.forceFolder(directory);
+}
+
+/** See {@link RatisServer#forget}. */
   void forget() throws IOException {
     if (!Files.isDirectory(directory)) {
       return;
