@@ -20,9 +20,9 @@ import picocli.CommandLine.Option;
     description = {
       "Salvages a damaged index, or forms a new quorum after most voters were lost.",
       "On a stopped node, it checks each log and index that no other node has, saves what can be"
-+ " read, and abandons missing parts. For a new quorum, start all surviving nodes, then"
-+ " run this on the data folder of one of them. It shows what may be lost and asks for"
-+ " confirmation."
+          + " read, and abandons missing parts. For a new quorum, start all surviving nodes, then"
+          + " run this on the data folder of one of them. It shows what may be lost and asks for"
+          + " confirmation."
     })
 final class RecoverCommand implements Runnable, Operator {
   /** A node that restarts itself, as survivors do, is away for up to 20 s. */

@@ -51,11 +51,13 @@ public final class Announcement {
   }
 
   /** As {@link #awaitQuorums}, for the region's group alone. */
-public static CompletionStage<?> awaitRegionQuorum(PeerCalls calls, List<Member> seeds, Duration deadline) {
-return client(calls, seeds).call(BucketGroups.REGION, new IndexCall.Barrier(Optional.empty()), deadline);
-}
+  public static CompletionStage<?> awaitRegionQuorum(
+      PeerCalls calls, List<Member> seeds, Duration deadline) {
+    return client(calls, seeds)
+        .call(BucketGroups.REGION, new IndexCall.Barrier(Optional.empty()), deadline);
+  }
 
-private static IndexClient client(PeerCalls calls, List<Member> seeds) {
+  private static IndexClient client(PeerCalls calls, List<Member> seeds) {
     var known = List.copyOf(seeds);
     return new IndexClient(
         new IndexClient.Parts(

@@ -1,9 +1,9 @@
 package coffer.node.index;
 
-import coffer.node.peer.Member;
 import coffer.node.index.call.IndexCalls;
 import coffer.node.index.group.IndexGroup;
 import coffer.node.index.quota.Quotas;
+import coffer.node.peer.Member;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.bucket.BucketKind;
@@ -93,6 +93,8 @@ final class BucketGroups {
     return zones;
   }
 
-/** Whether a node holds a replica of the group, or is about to. */
-static boolean hasReplica(Member node, String group) { return group.equals(REGION) || group.equals(ofZone(node.zone())); }
+  /** Whether a node holds a replica of the group, or is about to. */
+  static boolean hasReplica(Member node, String group) {
+    return group.equals(REGION) || group.equals(ofZone(node.zone()));
+  }
 }

@@ -169,10 +169,10 @@ final class ClusterCalls {
   }
 
   private boolean isOnlyMember(String group) {
-return candidates(group).stream().noneMatch(other -> BucketGroups.hasReplica(other, group));
-}
+    return candidates(group).stream().noneMatch(other -> BucketGroups.hasReplica(other, group));
+  }
 
-/** The other nodes that may know the group's leader. */
+  /** The other nodes that may know the group's leader. */
   private List<Member> candidates(String group) {
     var known =
         group.startsWith(ZONE_PREFIX)
@@ -212,7 +212,7 @@ return candidates(group).stream().noneMatch(other -> BucketGroups.hasReplica(oth
             scrubbers.add(care(group, Objects.requireNonNull(ownRows.get(group)), of.log())));
     own.values().forEach(group -> group.requireOfNewBlobs(this::isRedundant));
     ownRows.forEach((group, rows) -> rows.copyVitalRowsWhile(() -> isOnlyMember(group)));
-histories.onOutvoted(restart);
+    histories.onOutvoted(restart);
     scrubbers.forEach(RowScrubber::start);
     keepLevel(Objects.requireNonNull(own.get(BucketGroups.REGION)), restart);
   }

@@ -1,6 +1,5 @@
 package coffer.node.index;
 
-import coffer.node.peer.Member;
 import coffer.kms.ring.KeyRing.Row;
 import coffer.node.index.database.EntryChain;
 import coffer.node.index.database.IndexRows;
@@ -14,6 +13,7 @@ import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.index.salvage.GroupKeys;
 import coffer.node.index.salvage.GroupRecovery;
+import coffer.node.peer.Member;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -72,29 +72,37 @@ public final class StoppedIndex {
         });
   }
 
-/**
- * The groups of which a stopped node has the only replica, for {@code coffer recover}. A salvage of any other would make its replicas differ.
- *
- * @param otherNodes the rest of its cluster; absent for a standalone node
- */
-public static List<GroupRecovery> recoveries(Path data, String zone, BindingKey key, Optional<List<Member>> otherNodes) throws IOException {
-var bound = new BoundRows(Optional.of(key));
-var groups = new ArrayList<GroupRecovery>();
-for (var folder : folders(data, zone).entrySet()) {
-var group = folder.getKey();
-var log = new StoppedLog(data.resolve("raft"), group);
-if (otherNodes.isEmpty() || isOnlyReplica(log, otherNodes.get())) {
-var keys = new GroupKeys(bound.bindings(group).getFirst(), new EntryChain(bound.entryKey(group)), otherNodes.isEmpty() && key.allBound());
-groups.add(new GroupRecovery(folder.getValue(), log, keys));
-}
-}
+  /**
+   * The groups of which a stopped node has the only replica, for {@code coffer recover}. A salvage
+   * of any other would make its replicas differ.
+   *
+   * @param otherNodes the rest of its cluster; absent for a standalone node
+   */
+  public static List<GroupRecovery> recoveries(
+      Path data, String zone, BindingKey key, Optional<List<Member>> otherNodes)
+      throws IOException {
+    var bound = new BoundRows(Optional.of(key));
+    var groups = new ArrayList<GroupRecovery>();
+    for (var folder : folders(data, zone).entrySet()) {
+      var group = folder.getKey();
+      var log = new StoppedLog(data.resolve("raft"), group);
+      if (otherNodes.isEmpty() || isOnlyReplica(log, otherNodes.get())) {
+        var keys =
+            new GroupKeys(
+                bound.bindings(group).getFirst(),
+                new EntryChain(bound.entryKey(group)),
+                otherNodes.isEmpty() && key.allBound());
+        groups.add(new GroupRecovery(folder.getValue(), log, keys));
+      }
+    }
     return groups;
   }
 
-/** Asks both sources, since either may be outdated. */
-static boolean isOnlyReplica(StoppedLog log, List<Member> otherNodes) throws IOException {
-return otherNodes.stream().noneMatch(node -> BucketGroups.hasReplica(node, log.group())) && !log.hasOtherMembers();
-}
+  /** Asks both sources, since either may be outdated. */
+  static boolean isOnlyReplica(StoppedLog log, List<Member> otherNodes) throws IOException {
+    return otherNodes.stream().noneMatch(node -> BucketGroups.hasReplica(node, log.group()))
+        && !log.hasOtherMembers();
+  }
 
   /**
    * Does what needs the present key, before it is replaced: gives rows of older releases their

@@ -1,21 +1,21 @@
 package coffer.node.runtime;
 
-import java.nio.file.NoSuchFileException;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Deals with files whose inode is damaged. A folder still lists such a file, but until fsck has run,
- * it cannot be opened, deleted or replaced. All methods block.
+ * Deals with files whose inode is damaged. A folder still lists such a file, but until fsck has
+ * run, it cannot be opened, deleted or replaced. All methods block.
  */
 public final class BadInodes {
   private static final Logger LOG = LoggerFactory.getLogger(BadInodes.class);
@@ -29,7 +29,9 @@ public final class BadInodes {
         FileChannel.open(file).close();
       }
       return false;
-    } catch (NoSuchFileException missing) { return false; } catch (IOException failed) {
+    } catch (NoSuchFileException missing) {
+      return false;
+    } catch (IOException failed) {
       return DiskErrors.isIoError(failed);
     }
   }
@@ -39,7 +41,9 @@ public final class BadInodes {
     return Folders.list(folder).stream().filter(BadInodes::isBad).toList();
   }
 
-  /** As {@link Folders#delete}, but a folder that keeps a bad inode is renamed, to free its name. */
+  /**
+   * As {@link Folders#delete}, but a folder that keeps a bad inode is renamed, to free its name.
+   */
   public static void deleteOrSetAside(Path tree) throws IOException {
     if (!deleteReadable(tree)) {
       var aside = tree.resolveSibling("unreadable-" + UUID.randomUUID());

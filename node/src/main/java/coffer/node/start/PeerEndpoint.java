@@ -299,20 +299,24 @@ final class PeerEndpoint implements AutoCloseable {
   }
 
   /** As {@link #othersHaveQuorum}, for the region's group alone. */
-boolean othersHaveRegionQuorum() { return succeeds(Announcement.awaitRegionQuorum(calls, others(), ANNOUNCED_MAX)); }
+  boolean othersHaveRegionQuorum() {
+    return succeeds(Announcement.awaitRegionQuorum(calls, others(), ANNOUNCED_MAX));
+  }
 
-private static boolean succeeds(CompletionStage<?> stage) {
+  private static boolean succeeds(CompletionStage<?> stage) {
     return stage.handle((answer, failure) -> failure == null).toCompletableFuture().join();
   }
 
   /** Deletes the logs and the Raft peer id. */
   void forgetReplicas() throws IOException {
     stopFounding();
-RatisServer.forget(raft(folder));
-}
+    RatisServer.forget(raft(folder));
+  }
 
-/** Call before a log is deleted, since a founder without it would form the group a second time. */
-void stopFounding() {
+  /**
+   * Call before a log is deleted, since a founder without it would form the group a second time.
+   */
+  void stopFounding() {
     place = new Place(place.host(), place.port(), false, false);
     folder.save(place);
   }

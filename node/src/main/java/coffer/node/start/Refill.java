@@ -1,6 +1,5 @@
 package coffer.node.start;
 
-import coffer.node.index.LoneZoneIndex;
 import coffer.kms.stage.Reason;
 import coffer.node.config.DataFolder;
 import coffer.node.config.StartException;
@@ -8,6 +7,7 @@ import coffer.node.folder.part.Flaw;
 import coffer.node.folder.part.Part;
 import coffer.node.folder.part.StoreParts;
 import coffer.node.index.IndexNode;
+import coffer.node.index.LoneZoneIndex;
 import coffer.node.index.history.GroupHistories;
 import coffer.node.index.log.DamagedLogException;
 import java.io.IOException;
@@ -25,11 +25,11 @@ final class Refill {
   private static final Logger LOG = LoggerFactory.getLogger(Refill.class);
 
   private final DataFolder folder;
-private final StoreParts parts;
+  private final StoreParts parts;
   private final PeerEndpoint peering;
 
   Refill(DataFolder folder, StoreParts parts, PeerEndpoint peering) {
-this.folder = folder;
+    this.folder = folder;
     this.parts = parts;
     this.peering = peering;
   }
@@ -43,11 +43,15 @@ this.folder = folder;
           case Flaw.Unrecorded _ -> flaw.part() == Part.CHUNKS;
           case Flaw.Foreign _ -> false;
         };
-    boolean anyZoneWillDo = flaw instanceof Flaw.Missing && flaw.part() != Part.CHUNKS && new LoneZoneIndex(folder.path(), zone).hasZone();
-return own
+    boolean anyZoneWillDo =
+        flaw instanceof Flaw.Missing
+            && flaw.part() != Part.CHUNKS
+            && new LoneZoneIndex(folder.path(), zone).hasZone();
+    return own
         && folder.place().isPresent()
         && folder.peers().stream()
-            .filter(peer -> !peer.nodeId().equals(folder.nodeId())).anyMatch(peer -> anyZoneWillDo || peer.zone().equals(zone));
+            .filter(peer -> !peer.nodeId().equals(folder.nodeId()))
+            .anyMatch(peer -> anyZoneWillDo || peer.zone().equals(zone));
   }
 
   /** Opens the index, as a new replica if need be. Blocks. */
@@ -106,8 +110,11 @@ return own
 
   /** Log and rows go together: either the rows are wrong, or the log that follows them is gone. */
   private void discardReplicas(String why) {
-    if (!peering.othersInZone()) { discardRegion(why); return; }
-LOG.error("{}; refilling log and index once the other nodes have a quorum", why);
+    if (!peering.othersInZone()) {
+      discardRegion(why);
+      return;
+    }
+    LOG.error("{}; refilling log and index once the other nodes have a quorum", why);
     if (!peering.othersHaveQuorum()) {
       throw refusal(why, "the other nodes have no quorum without this one");
     }
@@ -122,24 +129,26 @@ LOG.error("{}; refilling log and index once the other nodes have a quorum", why)
   }
 
   /** The only node of a zone keeps the zone's group, whose damage is left to the operator. */
-private void discardRegion(String why) {
-var index = new LoneZoneIndex(folder.path(), peering.self().zone());
-try {
-if (peering.others().isEmpty() || !index.hasZone() || !index.isAlone()) {
-throw new StartException(why + "; no other node of the zone has a replica of its index");
-}
-index.verifyZone();
-LOG.error("{}; refilling the region's log and index once the others have a quorum", why);
-if (!peering.othersHaveRegionQuorum()) { throw refusal(why, "the other nodes have no quorum without this one"); }
-peering.stopFounding();
-index.discardRegion();
-} catch (IOException failed) {
-throw new StartException(why + "; cannot refill log and index: " + Reason.of(failed));
-}
-peering.announceNewReplicas();
-}
+  private void discardRegion(String why) {
+    var index = new LoneZoneIndex(folder.path(), peering.self().zone());
+    try {
+      if (peering.others().isEmpty() || !index.hasZone() || !index.isAlone()) {
+        throw new StartException(why + "; no other node of the zone has a replica of its index");
+      }
+      index.verifyZone();
+      LOG.error("{}; refilling the region's log and index once the others have a quorum", why);
+      if (!peering.othersHaveRegionQuorum()) {
+        throw refusal(why, "the other nodes have no quorum without this one");
+      }
+      peering.stopFounding();
+      index.discardRegion();
+    } catch (IOException failed) {
+      throw new StartException(why + "; cannot refill log and index: " + Reason.of(failed));
+    }
+    peering.announceNewReplicas();
+  }
 
-private static StartException refusal(String why, String obstacle) {
+  private static StartException refusal(String why, String obstacle) {
     return new StartException(
         ("%s. It cannot be refilled, since %s; nothing was deleted. Mount its disk or put the right"
                 + " folder back, or start the other nodes. If most are permanently lost, run coffer"

@@ -1,6 +1,5 @@
 package coffer.node.cluster.recover;
 
-import coffer.node.peer.Member;
 import coffer.kms.rootkey.RootKeys;
 import coffer.kms.stage.Reason;
 import coffer.node.cluster.rotation.FolderBinding;
@@ -15,6 +14,7 @@ import coffer.node.folder.part.StoreParts;
 import coffer.node.index.StoppedIndex;
 import coffer.node.index.salvage.GroupRecovery;
 import coffer.node.index.salvage.LostAndFound;
+import coffer.node.peer.Member;
 import coffer.node.storage.quarantine.QuarantineFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,8 +25,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The recovery of a stopped node whose log or index is damaged, for the groups that no other node has. It turns to an intact
- * mirror if there is one. Otherwise it salvages what can be read, with the operator's consent.
+ * The recovery of a stopped node whose log or index is damaged, for the groups that no other node
+ * has. It turns to an intact mirror if there is one. Otherwise it salvages what can be read, with
+ * the operator's consent.
  */
 final class IndexRecovery {
   private IndexRecovery() {}
@@ -79,7 +80,10 @@ final class IndexRecovery {
       parts.require(rootKey);
       for (var group :
           StoppedIndex.recoveries(
-              folder.path(), settings.zone(), new FolderBinding(rootKey, folder.path()), folder.place().map(_ -> otherNodes(folder)))) {
+              folder.path(),
+              settings.zone(),
+              new FolderBinding(rootKey, folder.path()),
+              folder.place().map(_ -> otherNodes(folder)))) {
         boolean checked = parts.flaws().isEmpty() ? !group.isAbsent() : group.exists();
         var damage = checked ? group.findDamage() : Optional.<String>empty();
         if (damage.isPresent()) {
@@ -92,15 +96,16 @@ final class IndexRecovery {
   }
 
   private static List<Member> otherNodes(DataFolder folder) {
-return folder.peers().stream().filter(node -> !node.nodeId().equals(folder.nodeId())).toList();
-}
+    return folder.peers().stream().filter(node -> !node.nodeId().equals(folder.nodeId())).toList();
+  }
 
-/** Whether the node is standalone, or alone in its zone. */
-static boolean appliesTo(DataFolder folder, String zone) {
-return folder.place().isEmpty() || otherNodes(folder).stream().noneMatch(node -> node.zone().equals(zone));
-}
+  /** Whether the node is standalone, or alone in its zone. */
+  static boolean appliesTo(DataFolder folder, String zone) {
+    return folder.place().isEmpty()
+        || otherNodes(folder).stream().noneMatch(node -> node.zone().equals(zone));
+  }
 
-private static void salvage(List<GroupRecovery> groups, Home home, Operator operator)
+  private static void salvage(List<GroupRecovery> groups, Home home, Operator operator)
       throws IOException {
     var settings = home.settings();
     var lostAndFound =

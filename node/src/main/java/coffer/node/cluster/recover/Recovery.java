@@ -59,8 +59,8 @@ public final class Recovery {
       return;
     }
     var folder = DataFolder.openUnlocked(home.get().data());
-new Fence(folder).requireAdmitted();
-if (!IndexRecovery.appliesTo(folder, home.get().zone())
+    new Fence(folder).requireAdmitted();
+    if (!IndexRecovery.appliesTo(folder, home.get().zone())
         || !IndexRecovery.run(configured, operator)) {
       run(home.get(), patience, operator);
     } else if (!recoveredParts(Home.find(configured), operator)) {

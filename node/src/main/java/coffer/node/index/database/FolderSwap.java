@@ -1,7 +1,7 @@
 package coffer.node.index.database;
 
-import coffer.node.runtime.BadInodes;
 import coffer.kms.durable.DurableFile;
+import coffer.node.runtime.BadInodes;
 import coffer.node.runtime.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,7 +11,8 @@ import java.nio.file.StandardCopyOption;
 /**
  * The replacement of the files of a closed database by those of another, atomically under a crash.
  * One rename decides it, and the rest is repeated until it is done. The folder itself stays and
- * always has a file {@code CURRENT}, since a node takes an index without one for lost. Only a folder with a bad inode is replaced as a whole.
+ * always has a file {@code CURRENT}, since a node takes an index without one for lost. Only a
+ * folder with a bad inode is replaced as a whole.
  */
 public final class FolderSwap {
   private static final String CURRENT = "CURRENT";
@@ -41,7 +42,7 @@ public final class FolderSwap {
   /** Carries out a replacement that was decided, if any; call before opening the database. */
   public static void finish(Path directory) throws IOException {
     replaceFolderWithBadInodes(directory);
-var decided = decided(directory);
+    var decided = decided(directory);
     if (Files.exists(decided.resolve(CURRENT))) {
       DurableFile.forceFolder(directory);
       for (var old : Folders.list(directory)) {
@@ -64,18 +65,20 @@ var decided = decided(directory);
     Folders.delete(decided);
   }
 
-/** The new database may need the name of a file that cannot be deleted, so it gets a new folder. */
-private static void replaceFolderWithBadInodes(Path directory) throws IOException {
-var parent = directory.toAbsolutePath().resolveSibling("");
-var successor = parent.resolve(directory.getFileName() + ".replacement");
-if (Files.exists(decided(directory).resolve(CURRENT)) && !BadInodes.in(directory).isEmpty()) {
-Files.move(decided(directory), successor, StandardCopyOption.ATOMIC_MOVE);
-}
-if (Files.exists(successor)) {
-DurableFile.forceFolder(parent);
-BadInodes.deleteOrSetAside(directory);
-Files.move(successor, directory, StandardCopyOption.ATOMIC_MOVE);
-DurableFile.forceFolder(parent);
-}
-}
+  /**
+   * The new database may need the name of a file that cannot be deleted, so it gets a new folder.
+   */
+  private static void replaceFolderWithBadInodes(Path directory) throws IOException {
+    var parent = directory.toAbsolutePath().resolveSibling("");
+    var successor = parent.resolve(directory.getFileName() + ".replacement");
+    if (Files.exists(decided(directory).resolve(CURRENT)) && !BadInodes.in(directory).isEmpty()) {
+      Files.move(decided(directory), successor, StandardCopyOption.ATOMIC_MOVE);
+    }
+    if (Files.exists(successor)) {
+      DurableFile.forceFolder(parent);
+      BadInodes.deleteOrSetAside(directory);
+      Files.move(successor, directory, StandardCopyOption.ATOMIC_MOVE);
+      DurableFile.forceFolder(parent);
+    }
+  }
 }

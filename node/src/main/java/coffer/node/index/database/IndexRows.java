@@ -1,6 +1,5 @@
 package coffer.node.index.database;
 
-import java.util.function.BooleanSupplier;
 import coffer.kms.durable.DurableFile;
 import coffer.kms.stage.Reason;
 import coffer.node.index.log.DamagedLogException;
@@ -23,6 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.rocksdb.RocksDB;
@@ -224,10 +224,13 @@ public final class IndexRows implements LogApplier, AutoCloseable {
   /** Marks the end of the replay: later entries do not come from the disk. */
   public void replayed() {
     replaying = false;
-    copyVitalRowsWhile(() -> true); }
+    copyVitalRowsWhile(() -> true);
+  }
 
-/** Starts to keep {@link VitalRows}, once the log is open. The test must not block. */
-public void copyVitalRowsWhile(BooleanSupplier onlyReplica) { vitalRows.start(log, onlyReplica); }
+  /** Starts to keep {@link VitalRows}, once the log is open. The test must not block. */
+  public void copyVitalRowsWhile(BooleanSupplier onlyReplica) {
+    vitalRows.start(log, onlyReplica);
+  }
 
   /** Encodes the log entry for the changes; for callers that propose one at a time. */
   public byte[] entry(RowChanges changes) {
@@ -407,7 +410,7 @@ public void copyVitalRowsWhile(BooleanSupplier onlyReplica) { vitalRows.start(lo
         throw new IOException("the snapshot is older than the applied entries");
       }
       vitalRows.invalidate();
-database.replaceBy(staged, health::leftClosed);
+      database.replaceBy(staged, health::leftClosed);
       configuration.changing();
       configuration.changed(use.rocks().getLatestSequenceNumber());
       counters.replace();

@@ -1,8 +1,8 @@
 package coffer.node.index.database;
 
-import coffer.node.runtime.BadInodes;
 import coffer.kms.durable.DurableFile;
 import coffer.node.index.row.RowChanges;
+import coffer.node.runtime.BadInodes;
 import coffer.node.runtime.DamagedFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;

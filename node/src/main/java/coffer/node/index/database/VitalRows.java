@@ -1,6 +1,5 @@
 package coffer.node.index.database;
 
-import java.util.function.BooleanSupplier;
 import coffer.kms.durable.DurableFile;
 import coffer.kms.stage.Reason;
 import coffer.node.index.log.LoggedEntries;
@@ -17,6 +16,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -26,9 +26,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * While a group has no other replica, keeps a second copy of its rows of keys, identities, buckets, members and layouts, in a
- * {@link VitalRowFile} beside the tables. Without it, one bad block could take a key with all its
- * objects, or bring back a deleted access key. Only a salvage reads the copy.
+ * While a group has no other replica, keeps a second copy of its rows of keys, identities, buckets,
+ * members and layouts, in a {@link VitalRowFile} beside the tables. Without it, one bad block could
+ * take a key with all its objects, or bring back a deleted access key. Only a salvage reads the
+ * copy.
  *
  * <p>A change is appended before it is acknowledged, and flushed before the log drops its entry. A
  * failure here fails no write: the copy falls behind, which its index shows, and the next flush
@@ -45,7 +46,7 @@ public final class VitalRows {
   private final RowWrites writes;
   private final LongSupplier applied;
   private volatile boolean started;
-private volatile BooleanSupplier onlyReplica = () -> false;
+  private volatile BooleanSupplier onlyReplica = () -> false;
 
   /** Whether the file has every change that was applied. */
   private volatile boolean current;
@@ -72,7 +73,7 @@ private volatile BooleanSupplier onlyReplica = () -> false;
 
   /** If the tables are damaged or the disk is full, the copy of the last run is continued. */
   void start(LoggedEntries log, BooleanSupplier onlyReplica) {
-this.onlyReplica = onlyReplica;
+    this.onlyReplica = onlyReplica;
     started = true;
     if (!attempt(this::rewrite)) {
       attempt(_ -> catchUp(log));
@@ -144,10 +145,14 @@ this.onlyReplica = onlyReplica;
 
   /** Records durably that the copy has every entry so far. */
   void flush() {
-if (started && !onlyReplica.getAsBoolean()) {
-try { delete(); } catch (IOException failed) { warn(failed); }
-return;
-}
+    if (started && !onlyReplica.getAsBoolean()) {
+      try {
+        delete();
+      } catch (IOException failed) {
+        warn(failed);
+      }
+      return;
+    }
     attempt(
         _ -> {
           if (current && flushedIndex != applied.getAsLong()) {
@@ -180,15 +185,19 @@ return;
 
   /** Leaves no deleted or replaced value in the copy. A node that keeps none deletes an old one. */
   public void erase() throws IOException {
-    if (!onlyReplica.getAsBoolean()) { delete();
+    if (!onlyReplica.getAsBoolean()) {
+      delete();
     } else if (!attempt(this::rewrite)) {
       throw new IOException("cannot write " + file.path());
     }
   }
 
-  private void delete() throws IOException { current = false; file.delete(); }
+  private void delete() throws IOException {
+    current = false;
+    file.delete();
+  }
 
-private void rewrite(RocksDB rocks) throws IOException, RocksDBException {
+  private void rewrite(RocksDB rocks) throws IOException, RocksDBException {
     try (var channel =
         FileChannel.open(
             file.temporary(),
@@ -250,7 +259,8 @@ private void rewrite(RocksDB rocks) throws IOException, RocksDBException {
 
   private boolean attempt(Step step) {
     try {
-      return onlyReplica.getAsBoolean() && writes.maintain(
+      return onlyReplica.getAsBoolean()
+          && writes.maintain(
               "cannot read the index",
               rocks -> {
                 try {

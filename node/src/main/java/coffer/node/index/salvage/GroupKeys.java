@@ -6,6 +6,7 @@ import coffer.node.index.row.RowBinding;
 /**
  * The keys that authenticate the rows and the log entries of one group.
  *
- * @param required false if the log may have entries without a code, as in a cluster or from an earlier release
+ * @param required false if the log may have entries without a code, as in a cluster or from an
+ *     earlier release
  */
 public record GroupKeys(RowBinding rows, EntryChain entries, boolean required) {}

@@ -1,12 +1,12 @@
 package coffer.node.index.salvage;
 
-import coffer.node.index.log.file.LogFiles;
 import coffer.kms.durable.DurableFile;
 import coffer.node.index.database.FolderSwap;
 import coffer.node.index.database.StoppedRows;
 import coffer.node.index.database.VitalRowFile;
 import coffer.node.index.log.DamagedLogException;
 import coffer.node.index.log.LogPosition;
+import coffer.node.index.log.file.LogFiles;
 import coffer.node.index.log.standalone.StoppedLog;
 import coffer.node.runtime.Folders;
 import coffer.node.runtime.rocksdb.DamagedDatabase;
@@ -20,9 +20,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The recovery of the only replica of a group, on a stopped node whose log or tables are damaged. It
- * builds a new database beside the old one, so that the operator sees the losses before anything is
- * replaced. It can be repeated after a crash. All methods block.
+ * The recovery of the only replica of a group, on a stopped node whose log or tables are damaged.
+ * It builds a new database beside the old one, so that the operator sees the losses before anything
+ * is replaced. It can be repeated after a crash. All methods block.
  */
 public final class GroupRecovery implements Closeable {
   private final Path database;
@@ -58,8 +58,8 @@ public final class GroupRecovery implements Closeable {
   public Optional<String> findDamage() throws IOException {
     try {
       FolderSwap.finish(database);
-LogFiles.requireInodes(database);
-StoppedRows.requireEntries(database, log.entries().purged());
+      LogFiles.requireInodes(database);
+      StoppedRows.requireEntries(database, log.entries().purged());
       var flushed = StoppedRows.position(database);
       try (var rows = new StoppedRows(database)) {
         rows.verify();

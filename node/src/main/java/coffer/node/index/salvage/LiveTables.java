@@ -1,10 +1,10 @@
 package coffer.node.index.salvage;
 
-import coffer.node.runtime.BadInodes;
 import coffer.node.index.log.LogPosition;
 import coffer.node.index.row.PositionCodec;
 import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowKeys;
+import coffer.node.runtime.BadInodes;
 import coffer.node.runtime.Folders;
 import coffer.node.runtime.rocksdb.BlobFile;
 import coffer.node.runtime.rocksdb.DamagedDatabase;

@@ -110,7 +110,8 @@ public final class Salvage implements DamagedDatabase.Visitor {
   }
 
   private static boolean grantsAccess(byte[] key) {
-    return key[0] == RowKeys.BUCKET || key[0] == RowKeys.MEMBER
+    return key[0] == RowKeys.BUCKET
+        || key[0] == RowKeys.MEMBER
         || (key[0] == RowKeys.KEY_RING
             && KEY_ROWS.stream().noneMatch(RowKeys.nameIn(key)::startsWith));
   }

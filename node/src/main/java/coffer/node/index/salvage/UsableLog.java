@@ -72,10 +72,11 @@ final class UsableLog {
       }
       reached = run.last;
     }
-if (end.index() == 1) {
-// A replica that joins a log which begins with entry 1 would get neither entry 0 nor a snapshot.
-end = new LogPosition(end.term(), 2);
-}
+    if (end.index() == 1) {
+      // A replica that joins a log which begins with entry 1 would get neither entry 0 nor a
+      // snapshot.
+      end = new LogPosition(end.term(), 2);
+    }
   }
 
   private void reach(LogPosition position) {

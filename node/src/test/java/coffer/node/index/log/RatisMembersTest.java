@@ -1,7 +1,5 @@
 package coffer.node.index.log;
 
-import coffer.node.runtime.mark.TwoSlotFile;
-import coffer.node.index.log.raft.RaftFolder;
 import static coffer.node.index.log.TestCluster.await;
 import static coffer.node.index.log.TestCluster.awaitTexts;
 import static coffer.node.index.log.TestCluster.change;
@@ -13,6 +11,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.index.log.TestCluster.Member;
+import coffer.node.index.log.raft.RaftFolder;
+import coffer.node.runtime.mark.TwoSlotFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -143,23 +143,23 @@ final class RatisMembersTest {
   }
 
   @Test
-void leaderAndItsVoterRecordTheirVotes() throws IOException {
-try (var cluster = new TestCluster(folder)) {
-var voters = cluster.formed("a", "b");
-TestCluster.stop(voters);
-voters.forEach(TestCluster.Member::start);
-cluster.awaitLeader();
-TestCluster.stop(voters);
-for (var voter : voters) {
-var log = new RaftFolder(voter.directory).log(RaftFolder.groupId(TestCluster.GROUP));
-try (var copy = TwoSlotFile.open(log.resolveSibling("voted-term"), 1)) {
-assertTrue(copy.number(0) > 1, voter.name);
-}
-}
-}
-}
+  void leaderAndItsVoterRecordTheirVotes() throws IOException {
+    try (var cluster = new TestCluster(folder)) {
+      var voters = cluster.formed("a", "b");
+      TestCluster.stop(voters);
+      voters.forEach(TestCluster.Member::start);
+      cluster.awaitLeader();
+      TestCluster.stop(voters);
+      for (var voter : voters) {
+        var log = new RaftFolder(voter.directory).log(RaftFolder.groupId(TestCluster.GROUP));
+        try (var copy = TwoSlotFile.open(log.resolveSibling("voted-term"), 1)) {
+          assertTrue(copy.number(0) > 1, voter.name);
+        }
+      }
+    }
+  }
 
-@Test
+  @Test
   void replicaWithDamagedLogRejoinsWithNewId() throws IOException {
     try (var cluster = new TestCluster(folder)) {
       var voters = cluster.formed("a", "b", "c");

@@ -1,6 +1,5 @@
 package coffer.node.index.salvage;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -39,6 +38,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Damages each file of a group in each way, and compares what is recovered with what was written.
@@ -220,23 +220,24 @@ final class GroupRecoveryTest {
   }
 
   /**
- * A link to itself cannot be opened. The error includes the path, so with this name of the folder it reads like that of a bad inode.
- */
-@ParameterizedTest
-@ValueSource(strings = {".*sst", "MANIFEST.*", "CURRENT", "vital-rows", "log_.*"})
-void fileWithABadInodeCountsAsMissing(String pattern) throws IOException {
-var data = Files.move(copyOf("stopped"), folder.resolve("Structure needs cleaning"));
-var file = files(data, pattern).getLast();
-Files.delete(file);
-Files.createSymbolicLink(file, file.getFileName());
+   * A link to itself cannot be opened. The error includes the path, so with this name of the folder
+   * it reads like that of a bad inode.
+   */
+  @ParameterizedTest
+  @ValueSource(strings = {".*sst", "MANIFEST.*", "CURRENT", "vital-rows", "log_.*"})
+  void fileWithABadInodeCountsAsMissing(String pattern) throws IOException {
+    var data = Files.move(copyOf("stopped"), folder.resolve("Structure needs cleaning"));
+    var file = files(data, pattern).getLast();
+    Files.delete(file);
+    Files.createSymbolicLink(file, file.getFileName());
 
-SampleGroup.recover(data);
+    SampleGroup.recover(data);
 
-assertFalse(Files.isSymbolicLink(file));
-assertEquals(0, differencesAfterRecovery(data, pattern));
-}
+    assertFalse(Files.isSymbolicLink(file));
+    assertEquals(0, differencesAfterRecovery(data, pattern));
+  }
 
-@Test
+  @Test
   void manifestThatIsCutAtAnyRecordCostsNoTable() throws IOException {
     var manifest = files(copyOf("killed"), "MANIFEST.*").getFirst();
     var bytes = ByteBuffer.wrap(Files.readAllBytes(manifest)).order(ByteOrder.LITTLE_ENDIAN);

@@ -1,10 +1,10 @@
 package coffer.node.index.log.file;
 
-import coffer.node.runtime.BadInodes;
 import coffer.kms.durable.DurableFile;
 import coffer.kms.stage.Reason;
 import coffer.node.index.log.DamagedLogException;
 import coffer.node.index.log.LogPosition;
+import coffer.node.runtime.BadInodes;
 import coffer.node.runtime.DiskErrors;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -51,7 +51,7 @@ public final class LogFiles {
   public static void check(Path group, LogPosition durable, LogPosition acknowledged)
       throws IOException {
     requireInodes(group.resolve("current"));
-var last = LogPosition.NONE;
+    var last = LogPosition.NONE;
     var next = -1L;
     for (var segment : SegmentFile.in(group.resolve("current"))) {
       if (next >= 0 && segment.first() != next) {
@@ -127,12 +127,14 @@ var last = LogPosition.NONE;
   }
 
   /** Throws a {@link DamagedLogException} if a file in the folder has a bad inode. */
-public static void requireInodes(Path folder) throws IOException {
-var unreadable = BadInodes.in(folder);
-if (!unreadable.isEmpty()) { throw new DamagedLogException(unreadable.getFirst() + " cannot be opened"); }
-}
+  public static void requireInodes(Path folder) throws IOException {
+    var unreadable = BadInodes.in(folder);
+    if (!unreadable.isEmpty()) {
+      throw new DamagedLogException(unreadable.getFirst() + " cannot be opened");
+    }
+  }
 
-/** The last entry of a checked log, if it has one. */
+  /** The last entry of a checked log, if it has one. */
   public static Optional<LogPosition> last(Path folder) throws IOException {
     for (var segment : SegmentFile.in(folder).reversed()) {
       var found = LogSegment.read(segment.path(), segment.first());
@@ -144,13 +146,13 @@ if (!unreadable.isEmpty()) { throw new DamagedLogException(unreadable.getFirst()
   }
 
   /** The properties {@code term} and {@code votedFor} of a checked log. */
-public static Properties readVote(Path folder) throws IOException {
-var vote = new Properties();
-vote.load(new StringReader(Files.readString(folder.resolve("raft-meta"))));
-return vote;
-}
+  public static Properties readVote(Path folder) throws IOException {
+    var vote = new Properties();
+    vote.load(new StringReader(Files.readString(folder.resolve("raft-meta"))));
+    return vote;
+  }
 
-/** Replaces the term and the vote of a closed log. */
+  /** Replaces the term and the vote of a closed log. */
   public static void writeVote(Path folder, long term, String votedFor) throws IOException {
     var vote = new Properties();
     vote.setProperty("term", Long.toString(term));

@@ -1,8 +1,8 @@
 package coffer.node.index.log.file;
 
-import coffer.node.runtime.BadInodes;
 import coffer.kms.durable.DurableFile;
 import coffer.node.index.log.LogPosition;
+import coffer.node.runtime.BadInodes;
 import coffer.node.runtime.DamagedFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -90,8 +90,10 @@ public record LogSegment(long entries, LogPosition last, long damagedAt, boolean
 
   /** Visits the intact entries of a segment, and skips damaged and unreadable bytes. */
   public static void forEachIntact(SegmentFile segment, Visitor visitor) throws IOException {
-    if (BadInodes.isBad(segment.path())) { return; }
-var file = new DamagedFile(segment.path());
+    if (BadInodes.isBad(segment.path())) {
+      return;
+    }
+    var file = new DamagedFile(segment.path());
     var bytes = ByteBuffer.wrap(file.read(0, Math.toIntExact(file.size())));
     long next = segment.first();
     int lastEnd = HEADER.length;

@@ -1,11 +1,11 @@
 package coffer.node.index.log.raft;
 
-import java.nio.file.Path;
 import coffer.node.index.log.LogGroup;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -34,7 +34,7 @@ final class GatedServer {
   private final Map<RaftGroupId, PausedLeader> leaders = new HashMap<>();
   private final Map<RaftGroupId, FlushedAppends> appends = new ConcurrentHashMap<>();
   private final Map<Path, VotedTerm> votedTerms = new ConcurrentHashMap<>();
-private final PeerAddresses addresses;
+  private final PeerAddresses addresses;
 
   GatedServer(Map<String, LogGroup> byName, PeerAddresses addresses) {
     this.addresses = addresses;
@@ -58,7 +58,10 @@ private final PeerAddresses addresses;
     InvocationHandler handler =
         (_, method, arguments) -> {
           var message = arguments == null ? null : arguments[0];
-          if (message instanceof RequestVoteRequestProto vote) { return !admits(vote) || waitsForLeader(vote) ? denial(vote.getServerRequest()) : vote(server, vote);
+          if (message instanceof RequestVoteRequestProto vote) {
+            return !admits(vote) || waitsForLeader(vote)
+                ? denial(vote.getServerRequest())
+                : vote(server, vote);
           }
           if ((message instanceof AppendEntriesRequestProto entries && !admits(entries))
               || (message instanceof InstallSnapshotRequestProto snapshot && !admits(snapshot))) {
@@ -77,21 +80,25 @@ private final PeerAddresses addresses;
             RaftServer.class.getClassLoader(), new Class<?>[] {RaftServer.class}, handler);
   }
 
-  private RequestVoteReplyProto vote(RaftServer server, RequestVoteRequestProto request) throws IOException {
-var reply = server.requestVote(request);
-if (!request.getPreVote() && reply.getServerReply().getSuccess()) {
-var id = RaftGroupId.valueOf(request.getServerRequest().getRaftGroupId().getId());
-recordVote(server.getDivision(id));
-}
-return reply;
-}
+  private RequestVoteReplyProto vote(RaftServer server, RequestVoteRequestProto request)
+      throws IOException {
+    var reply = server.requestVote(request);
+    if (!request.getPreVote() && reply.getServerReply().getSuccess()) {
+      var id = RaftGroupId.valueOf(request.getServerRequest().getRaftGroupId().getId());
+      recordVote(server.getDivision(id));
+    }
+    return reply;
+  }
 
-/** Raises the {@link VotedTerm} of a replica that has granted a vote or won an election. */
-void recordVote(RaftServer.Division division) {
-votedTerms.computeIfAbsent(division.getRaftStorage().getStorageDir().getRoot().toPath(), VotedTerm::new).raise(division.getInfo().getCurrentTerm());
-}
+  /** Raises the {@link VotedTerm} of a replica that has granted a vote or won an election. */
+  void recordVote(RaftServer.Division division) {
+    votedTerms
+        .computeIfAbsent(
+            division.getRaftStorage().getStorageDir().getRoot().toPath(), VotedTerm::new)
+        .raise(division.getInfo().getCurrentTerm());
+  }
 
-/** The transport calls only the asynchronous form. */
+  /** The transport calls only the asynchronous form. */
   private CompletableFuture<AppendEntriesReplyProto> append(
       RaftServer server, AppendEntriesRequestProto entries) throws IOException {
     var request = entries.getServerRequest();

@@ -115,7 +115,7 @@ public final class MutualTlsRpc implements RpcType {
     @Override
     public void run() throws IOException {
       gates.recordVote(getServer());
-while (isRunning() && gates.awaitsTruncation(getServer())) {
+      while (isRunning() && gates.awaitsTruncation(getServer())) {
         LockSupport.parkNanos(TRUNCATION_POLL_NANOS);
       }
       super.run();

@@ -1,6 +1,5 @@
 package coffer.node.index.log.raft;
 
-import coffer.node.runtime.BadInodes;
 import coffer.kms.durable.DurableFile;
 import coffer.kms.rootkey.VitalFile;
 import coffer.node.index.log.DamagedLogException;
@@ -8,6 +7,7 @@ import coffer.node.index.log.LogApplier;
 import coffer.node.index.log.file.LogFiles;
 import coffer.node.index.log.file.LogWatermark;
 import coffer.node.index.log.file.SegmentWriter;
+import coffer.node.runtime.BadInodes;
 import coffer.node.runtime.Folders;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -156,19 +156,21 @@ public record RaftFolder(Path directory) {
   }
 
   /** Deletes the peer id and all files of one group. The server must be closed. */
-public void forget(RaftGroupId id) throws IOException {
-// From this step on, a start refuses the group, so a crash cannot leave it half forgotten.
-Files.deleteIfExists(formedFile(id));
-DurableFile.forceFolder(directory);
-VitalFile.delete(directory.resolve(PEER));
-DurableFile.forceFolder(directory);
-for (var file : Folders.list(directory)) {
-if (file.getFileName().toString().startsWith(id.getUuid().toString())) { BadInodes.deleteOrSetAside(file); }
-}
-DurableFile.forceFolder(directory);
-}
+  public void forget(RaftGroupId id) throws IOException {
+    // From this step on, a start refuses the group, so a crash cannot leave it half forgotten.
+    Files.deleteIfExists(formedFile(id));
+    DurableFile.forceFolder(directory);
+    VitalFile.delete(directory.resolve(PEER));
+    DurableFile.forceFolder(directory);
+    for (var file : Folders.list(directory)) {
+      if (file.getFileName().toString().startsWith(id.getUuid().toString())) {
+        BadInodes.deleteOrSetAside(file);
+      }
+    }
+    DurableFile.forceFolder(directory);
+  }
 
-/** See {@link RatisServer#forget}. */
+  /** See {@link RatisServer#forget}. */
   void forget() throws IOException {
     if (!Files.isDirectory(directory)) {
       return;

@@ -138,7 +138,7 @@ public final class RatisServer implements ReplicatedLogs {
                 mark,
                 new SnapshotInstall(entry.getKey(), entry.getValue())));
         new VotedTerm(folder.group(id)).restore(folder.peer().toString());
-ForcedQuorum.applyIfRequested(folder, entry.getKey(), entry.getValue().applier().durable());
+        ForcedQuorum.applyIfRequested(folder, entry.getKey(), entry.getValue().applier().durable());
         LogFiles.requireVoters(folder.log(id));
       }
       var properties = RatisSettings.properties(folder.directory(), transport);

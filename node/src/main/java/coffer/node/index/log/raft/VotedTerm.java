@@ -1,14 +1,14 @@
 package coffer.node.index.log.raft;
 
+import coffer.kms.durable.DurableFile;
+import coffer.kms.stage.Reason;
+import coffer.node.index.log.file.LogFiles;
+import coffer.node.runtime.mark.TwoSlotFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import coffer.kms.durable.DurableFile;
-import coffer.kms.stage.Reason;
-import coffer.node.index.log.file.LogFiles;
-import coffer.node.runtime.mark.TwoSlotFile;
 
 /**
  * A checksummed copy of the last term in which a replica has voted or led.
@@ -57,8 +57,8 @@ final class VotedTerm {
   }
 
   /**
-   * Repairs a checked, closed log that has forgotten a vote. The replica then counts as having voted
-   * for itself, so that it denies all candidates of that term.
+   * Repairs a checked, closed log that has forgotten a vote. The replica then counts as having
+   * voted for itself, so that it denies all candidates of that term.
    */
   void restore(String self) throws IOException {
     var log = group.resolve("current");

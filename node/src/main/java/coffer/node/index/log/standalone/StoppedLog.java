@@ -1,12 +1,5 @@
 package coffer.node.index.log.standalone;
 
-import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
-import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import java.nio.file.NoSuchFileException;
-import java.util.stream.Stream;
-import java.util.List;
-import coffer.node.runtime.BadInodes;
 import coffer.kms.durable.DurableFile;
 import coffer.node.index.log.DamagedLogException;
 import coffer.node.index.log.LogPosition;
@@ -15,14 +8,20 @@ import coffer.node.index.log.file.LogWatermark;
 import coffer.node.index.log.file.SegmentWriter;
 import coffer.node.index.log.raft.RaftFolder;
 import coffer.node.index.log.raft.SegmentEntries;
+import coffer.node.runtime.BadInodes;
 import coffer.node.runtime.DiskErrors;
-import coffer.node.runtime.Folders;
 import coffer.node.runtime.mark.TwoSlotFile;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
 /**
  * The log of one group of a stopped node, for its recovery. All methods block.
@@ -51,21 +50,28 @@ public record StoppedLog(Path raft, String group) {
   }
 
   /** Whether the log names more than one member. It does not if its list of them is lost. */
-public boolean hasOtherMembers() throws IOException {
-try {
-var stored = Files.readAllBytes(segments().resolve("raft-meta.conf"));
-var members = LogEntryProto.parseFrom(stored).getConfigurationEntry();
-return Stream.of(members.getPeersList(), members.getOldPeersList(), members.getListenersList())
-.flatMap(List::stream).map(RaftPeerProto::getId).distinct().count() > 1;
-} catch (NoSuchFileException | InvalidProtocolBufferException lost) {
-return false;
-} catch (IOException failed) {
-if (DiskErrors.isIoError(failed)) { return false; }
-throw failed;
-}
-}
+  public boolean hasOtherMembers() throws IOException {
+    try {
+      var stored = Files.readAllBytes(segments().resolve("raft-meta.conf"));
+      var members = LogEntryProto.parseFrom(stored).getConfigurationEntry();
+      return Stream.of(
+                  members.getPeersList(), members.getOldPeersList(), members.getListenersList())
+              .flatMap(List::stream)
+              .map(RaftPeerProto::getId)
+              .distinct()
+              .count()
+          > 1;
+    } catch (NoSuchFileException | InvalidProtocolBufferException lost) {
+      return false;
+    } catch (IOException failed) {
+      if (DiskErrors.isIoError(failed)) {
+        return false;
+      }
+      throw failed;
+    }
+  }
 
-/** The last entry that is known to be acknowledged; empty if the watermark is lost. */
+  /** The last entry that is known to be acknowledged; empty if the watermark is lost. */
   public Optional<LogPosition> acknowledged() throws IOException {
     if (Files.notExists(folder().mark(id()))) {
       return Optional.empty();
@@ -89,12 +95,12 @@ throw failed;
    * @throws DamagedLogException when the node would refuse it
    */
   public void verify(LogPosition flushed) throws IOException {
-verifyFiles(flushed);
-StandaloneVote.term(segments(), folder().peer());
-}
+    verifyFiles(flushed);
+    StandaloneVote.term(segments(), folder().peer());
+  }
 
-/** As {@link #verify}, whichever voters the log names. */
-public void verifyFiles(LogPosition flushed) throws IOException {
+  /** As {@link #verify}, whichever voters the log names. */
+  public void verifyFiles(LogPosition flushed) throws IOException {
     // Without the watermark, the check would cut off damage as if a crash had left it.
     var mark =
         acknowledged()
@@ -104,7 +110,7 @@ public void verifyFiles(LogPosition flushed) throws IOException {
       throw new DamagedLogException(raft + " has no file " + id().getUuid() + ".formed");
     }
     LogFiles.check(segments().resolveSibling(""), flushed, mark);
-LogFiles.requireVoters(segments());
+    LogFiles.requireVoters(segments());
   }
 
   /**
@@ -114,8 +120,8 @@ LogFiles.requireVoters(segments());
   public void restartAt(LogPosition end) throws IOException {
     var peer = folder().peer();
     BadInodes.deleteOrSetAside(folder().kept(id()));
-BadInodes.deleteOrSetAside(segments());
-DurableFile.createFolders(segments());
+    BadInodes.deleteOrSetAside(segments());
+    DurableFile.createFolders(segments());
     var voters = StandaloneVote.form(segments(), peer);
     long term = Math.max(voters.getTerm(), end.term());
     LogFiles.writeVote(segments(), term, peer.toString());
