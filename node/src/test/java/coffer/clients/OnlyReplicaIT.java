@@ -50,7 +50,8 @@ final class OnlyReplicaIT {
       damage(region);
       damage(zone);
       var voter = Files.readString(data.resolve("raft/peer"));
-      assertThrows(Exception.class, node::startAgain);
+      var refusal = assertThrows(RuntimeException.class, node::startAgain).toString();
+      assertTrue(refusal.contains(zone.toString()) && refusal.contains("coffer recover"), refusal);
       assertEquals(voter, Files.readString(data.resolve("raft/peer")));
       var report = recover(data);
       assertTrue(report.contains(zone.toString()), report);

@@ -5,6 +5,7 @@ import coffer.kms.rootkey.RootKeys;
 import coffer.node.config.DataFolder;
 import coffer.node.config.MirrorPaths;
 import coffer.node.peer.SuccessorIds;
+import coffer.node.runtime.BadInodes;
 import coffer.node.storage.disk.Disk;
 import coffer.node.storage.drive.KnownDrives;
 import java.io.IOException;
@@ -109,7 +110,7 @@ final class PartFiles {
     try (var files = Files.newDirectoryStream(folder)) {
       for (var file : files) {
         if (!file.endsWith(LOST_AND_FOUND) && !file.endsWith(PartRecord.FILE)) {
-          DataFolder.delete(file);
+          BadInodes.deleteOrSetAside(file);
         }
       }
     }
