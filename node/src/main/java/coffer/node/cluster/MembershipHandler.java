@@ -40,7 +40,7 @@ public final class MembershipHandler implements PeerHandler {
       return leave(path.substring(LEAVE.length()));
     }
     if (path.startsWith(REMOVE)) {
-      return answered(index.removeLeaving(path.substring(REMOVE.length())));
+      return answered(index.memberChanges().removeLeaving(path.substring(REMOVE.length())));
     }
     return CompletableFuture.completedFuture(new Answer.Refused(404, "no such operation"));
   }
@@ -51,7 +51,7 @@ public final class MembershipHandler implements PeerHandler {
             reason ->
                 reason.isPresent()
                     ? CompletableFuture.completedStage(new Answer.Refused(OBJECTED, reason.get()))
-                    : answered(index.leave(nodeId)));
+                    : answered(index.memberChanges().leave(nodeId)));
   }
 
   private static CompletionStage<Answer> answered(CompletionStage<Boolean> done) {

@@ -3,9 +3,7 @@ package coffer.node.index;
 import coffer.kms.key.KeyStates;
 import coffer.kms.ring.KeyRing;
 import coffer.kms.stage.Reason;
-import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexCalls;
-import coffer.node.index.call.IndexReply;
 import coffer.node.index.call.StandaloneCalls;
 import coffer.node.index.checkpoint.Installation;
 import coffer.node.index.database.IndexRows;
@@ -440,48 +438,14 @@ public final class IndexNode implements AutoCloseable {
     return logs;
   }
 
-  /** Writes this node's member row, as configured; returns the founder of its zone's group. */
-  public CompletionStage<String> announce(Member self) {
-    return calls
-        .call(REGION, Announcement.of(self), IndexReply.Announced.class)
-        .thenApply(IndexReply.Announced::founder);
+  /** Adds and removes the members of the cluster. */
+  public MemberChanges memberChanges() {
+    return new MemberChanges(calls, this::require);
   }
 
   /** Notes where a new blob was flushed, for the leader to check at its commit. Never blocks. */
   public void placed(PlacedBlob blob) {
     cluster.ifPresent(others -> others.placed(blob));
-  }
-
-  /** Marks a node as leaving; false when there is no such node. */
-  public CompletionStage<Boolean> leave(String nodeId) {
-    return changeMember(new IndexCall.Leave(nodeId));
-  }
-
-  /** Takes {@link #leave} back; false when there is no such node. Fails below feature level 4. */
-  public CompletionStage<Boolean> stay(String nodeId) {
-    return require(FeatureCheck.STAYING).thenCompose(_ -> changeMember(new IndexCall.Stay(nodeId)));
-  }
-
-  /** See {@link IndexCall.CloseZone}; false if it has a bucket. Fails below feature level 5. */
-  public CompletionStage<Boolean> closeZone(String zone, boolean closed) {
-    var call = new IndexCall.CloseZone(closed);
-    return require(FeatureCheck.ZONE_REMOVAL)
-        .thenCompose(_ -> calls.call(BucketGroups.ofZone(zone), call, IndexReply.Flag.class))
-        .thenApply(IndexReply.Flag::value);
-  }
-
-  /** Removes the row of a leaving node; false when there is no such node, or it is not leaving. */
-  public CompletionStage<Boolean> removeLeaving(String nodeId) {
-    return changeMember(new IndexCall.Remove(nodeId, Optional.of(true)));
-  }
-
-  /** Removes a node's row; false when there is no such node. */
-  public CompletionStage<Boolean> remove(String nodeId) {
-    return changeMember(new IndexCall.Remove(nodeId, Optional.empty()));
-  }
-
-  private CompletionStage<Boolean> changeMember(IndexCall.Write call) {
-    return calls.call(REGION, call, IndexReply.Flag.class).thenApply(IndexReply.Flag::value);
   }
 
   /** The databases of the rows by group, without those that are being replaced. */

@@ -35,7 +35,7 @@ final class Announcer {
       if (!peering.isAccepted() && !index.replicas().getFirst().log().leadership().leader()) {
         return PAUSE;
       }
-      index.announce(self).toCompletableFuture().get(15, TimeUnit.SECONDS);
+      index.memberChanges().announce(self).toCompletableFuture().get(15, TimeUnit.SECONDS);
     }
     first = false;
     return Worker.IDLE;

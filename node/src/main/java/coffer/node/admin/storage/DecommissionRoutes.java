@@ -101,7 +101,7 @@ public record DecommissionRoutes(
       throw AdminException.conflict(reason.get());
     }
     zone().beforeStart(node);
-    if (!isDone(index.leave(id))) {
+    if (!isDone(index.memberChanges().leave(id))) {
       throw gone(id);
     }
     LOG.info("an operator has started the decommission of node {}", StatusPage.place(node));
@@ -135,7 +135,7 @@ public record DecommissionRoutes(
     var id = node.nodeId();
     requireReady(progress(node), id, acceptLoss);
     zone().beforeFinish(node, acceptLoss);
-    if (!index.removeLeaving(id).toCompletableFuture().join()) {
+    if (!index.memberChanges().removeLeaving(id).toCompletableFuture().join()) {
       zone().reopenIfKept(node.zone());
       throw notLeaving(node);
     }
@@ -180,7 +180,7 @@ public record DecommissionRoutes(
           "node %s does not answer: stop coffer decommission, start the node, and then cancel"
               .formatted(StatusPage.place(node)));
     }
-    if (!isDone(index.stay(id))) {
+    if (!isDone(index.memberChanges().stay(id))) {
       throw gone(id);
     }
     zone().reopenIfKept(node.zone());

@@ -66,13 +66,13 @@ record ZoneRemoval(IndexNode index, Supplier<ClusterStatus> status) {
     if (index.level().reached(FeatureLevel.REVOCATION)) {
       index.regionCaughtUp().toCompletableFuture().join();
       if (index.view().ofZone(zone).stream().anyMatch(ZoneRemoval::stays)) {
-        index.closeZone(zone, false).toCompletableFuture().join();
+        index.memberChanges().closeZone(zone, false).toCompletableFuture().join();
       }
     }
   }
 
   private void close(Member node) {
-    if (!index.closeZone(node.zone(), true).toCompletableFuture().join()) {
+    if (!index.memberChanges().closeZone(node.zone(), true).toCompletableFuture().join()) {
       throw AdminException.conflict(
           ("%s is the only node of zone %s, and has its directory buckets: first delete them, or"
                   + " join another node there")

@@ -86,7 +86,8 @@ public final class FenceWatch {
     if (index.replicas().getFirst().log().leadership().leader()) {
       others.stream()
           .filter(member -> Fence.covers(fence.ids(), member))
-          .forEach(member -> index.remove(member.nodeId()).toCompletableFuture().join());
+          .forEach(
+              member -> index.memberChanges().remove(member.nodeId()).toCompletableFuture().join());
     }
   }
 }
