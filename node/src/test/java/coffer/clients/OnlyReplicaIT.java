@@ -45,6 +45,7 @@ final class OnlyReplicaIT {
 
       cluster.join("zone2-az1", "zone3-az1");
       awaitThreeVoters(node);
+      writeAndReadAll(node, "joined");
       node.stop();
       assertTrue(Files.exists(zone.resolve("vital-rows")));
       damage(region);

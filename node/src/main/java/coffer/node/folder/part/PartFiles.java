@@ -114,5 +114,6 @@ final class PartFiles {
         }
       }
     }
+    DurableFile.forceFolder(folder);
   }
 }
