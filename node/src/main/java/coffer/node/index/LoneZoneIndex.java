@@ -8,6 +8,7 @@ import coffer.node.index.log.LogPeer;
 import coffer.node.index.log.file.LogFiles;
 import coffer.node.index.log.raft.ForcedQuorum;
 import coffer.node.index.log.raft.RaftFolder;
+import coffer.node.index.log.raft.RatisServer;
 import coffer.node.index.log.standalone.StoppedLog;
 import coffer.node.runtime.BadInodes;
 import java.io.IOException;
@@ -64,7 +65,7 @@ public final class LoneZoneIndex {
     DurableFile.forceFolder(index);
     var vote = LogFiles.readVote(raft.log(RaftFolder.groupId(zoneGroup)));
     long term = Long.parseLong(vote.getProperty("term"));
-    var voter = new LogPeer(raft.peer().toString(), "", 0);
+    var voter = new LogPeer(RatisServer.peerId(raft.directory()), "", 0);
     ForcedQuorum.request(
         raft.directory(), zoneGroup, term + 1, new LogMembers(List.of(voter), List.of()));
   }

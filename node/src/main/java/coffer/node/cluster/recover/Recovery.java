@@ -42,6 +42,10 @@ public final class Recovery {
               + " are right; there is nothing to recover");
       return;
     }
+    if (running && IndexRecovery.appliesTo(folder, settings.zone())) {
+      operator.tell(
+          "This node is alone in its zone. To check or salvage its index, stop it first.");
+    }
     try (var access = ClusterAccess.open(settings, folder)) {
       new QuorumRecovery(access.calls(), folder.peers(), operator, START_MAX)
           .run(folder.nodeId(), patience);
