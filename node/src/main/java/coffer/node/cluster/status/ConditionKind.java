@@ -24,7 +24,7 @@ public enum ConditionKind {
           + " DIR\" lists the objects."),
   INDEX_DAMAGED(
       Severity.ERROR,
-      "Check the disk. Stop a standalone node and run \"coffer recover --data DIR\": see \"A"
+      "Check the disk. Stop the node and run \"coffer recover --data DIR\": see \"A"
           + " damaged index\" in docs/operate/recovery.md."),
   INDEX_DIVERGED(
       Severity.ERROR,
