@@ -103,7 +103,7 @@ public final class Overlay implements AutoCloseable {
           Files.exists(temporary)
               && Files.getAttribute(temporary, "unix:dev")
                   .equals(Files.getAttribute(home, "unix:dev"))
-              && !Headroom.allowsWrites(home);
+              && !FolderSpace.allowsWrites(home);
       return ScratchFolder.in(isFull ? SocketFolder.MEMORY : temporary);
     } catch (IOException unwritable) {
       return ScratchFolder.in(SocketFolder.MEMORY);

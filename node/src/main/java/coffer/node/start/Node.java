@@ -13,7 +13,7 @@ import coffer.node.config.RootCredentials;
 import coffer.node.config.StartException;
 import coffer.node.config.UserPolicyReview;
 import coffer.node.config.VitalFiles;
-import coffer.node.folder.Headroom;
+import coffer.node.folder.FolderSpace;
 import coffer.node.folder.Overlay;
 import coffer.node.folder.VitalFileWatch;
 import coffer.node.folder.mirror.Home;
@@ -179,7 +179,7 @@ public final class Node implements AutoCloseable {
   private boolean lacksRoom(RuntimeException failure) {
     return DiskErrors.isFull(failure)
         && Overlay.isPossibleFor(home.settings())
-        && !Headroom.allowsWrites(folder());
+        && !FolderSpace.allowsWrites(folder());
   }
 
   /** The folder with its keys, log and index: the data folder, or a mirror of it. */
@@ -212,7 +212,8 @@ public final class Node implements AutoCloseable {
             CarrierWatch.INTERVAL, "watch of virtual threads", new CarrierWatch()::check));
     earlier.ifPresent(this::requireStore);
     boolean full =
-        Overlay.isPossibleFor(home.settings()) && (ranOutOfRoom || Headroom.isExhausted(folder()));
+        Overlay.isPossibleFor(home.settings())
+            && (ranOutOfRoom || FolderSpace.isExhausted(folder()));
     var settings = writableSettings(full);
     settings.clients().certificate().ifPresent(certificate -> certificate.open(clock.instant()));
     var joining = settings.cluster().flatMap(ClusterSettings::join);
@@ -346,7 +347,7 @@ public final class Node implements AutoCloseable {
   }
 
   private Duration restartIfRoom() {
-    if (!Headroom.allowsWrites(folder())) {
+    if (!FolderSpace.allowsWrites(folder())) {
       return ROOM_INTERVAL;
     }
     LOG.warn("the disk of {} has room again", folder());

@@ -6,7 +6,7 @@ import coffer.node.backup.format.BlobList;
 import coffer.node.backup.service.NodeCall.Listed;
 import coffer.node.backup.service.NodeCall.SavedFile;
 import coffer.node.config.DataFolder;
-import coffer.node.folder.Headroom;
+import coffer.node.folder.FolderSpace;
 import coffer.node.index.IndexBackup;
 import coffer.node.index.SavedIndex;
 import coffer.node.index.record.Extent;
@@ -63,7 +63,7 @@ public final class FrozenIndexes {
   public static boolean isOwn(Path data) throws IOException {
     return Files.isWritable(data)
         && !ReadOnlyMount.holds(data)
-        && Headroom.allowsWrites(data)
+        && FolderSpace.allowsWrites(data)
         && Files.getOwner(data).getName().equals(ProcessUser.name());
   }
 

@@ -4,10 +4,11 @@ import coffer.node.folder.part.Part;
 import coffer.node.storage.disk.FreeSpace;
 import coffer.node.storage.file.Inodes;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Whether the disks with a folder's keys, log and index have room for writes. Methods block. */
-public final class Headroom {
+public final class FolderSpace {
   /** With fewer bytes or inodes, a start would run out of them half way, or soon after. */
   private static final long START_BYTES = 8L << 20;
 
@@ -16,27 +17,38 @@ public final class Headroom {
   /** Far more than the files that a start creates. */
   private static final long WRITE_INODES = 128;
 
-  private Headroom() {}
+  private FolderSpace() {}
 
-  /** Whether so little is free that a start for writing is not worth a try. */
+  /**
+   * Whether so little is free that a start for writing is not worth a try. A new process does not
+   * wait for the count of inodes, and learns of their lack when its start fails.
+   */
   public static boolean isExhausted(Path home) {
-    return parts(home).anyMatch(part -> lacks(part, START_BYTES, START_INODES));
+    return parts(home)
+        .anyMatch(part -> lacksBytes(part, START_BYTES) || areFewer(Inodes.of(part), START_INODES));
   }
 
   /** Whether a node could start, and its index would then take changes. */
   public static boolean allowsWrites(Path home) {
-    return parts(home).noneMatch(part -> lacks(part, bytesForWrites(part), WRITE_INODES));
+    return parts(home)
+        .noneMatch(
+            part ->
+                lacksBytes(part, bytesForWrites(part))
+                    || areFewer(Inodes.await(part), WRITE_INODES));
   }
 
   private static long bytesForWrites(Path part) {
     return Math.max(START_BYTES, FreeSpace.lastPartOf(part.toFile().getTotalSpace()));
   }
 
-  private static boolean lacks(Path part, long bytes, long inodes) {
+  private static boolean lacksBytes(Path part, long bytes) {
     // A folder that is missing or cannot be measured has a size of 0.
     var disk = part.toFile();
-    return (disk.getTotalSpace() > 0 && disk.getUsableSpace() < bytes)
-        || Inodes.await(part).filter(counted -> counted.free() < inodes).isPresent();
+    return disk.getTotalSpace() > 0 && disk.getUsableSpace() < bytes;
+  }
+
+  private static boolean areFewer(Optional<Inodes> inodes, long wanted) {
+    return inodes.filter(counted -> counted.free() < wanted).isPresent();
   }
 
   private static Stream<Path> parts(Path home) {
