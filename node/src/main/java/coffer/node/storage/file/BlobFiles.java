@@ -77,7 +77,9 @@ public final class BlobFiles {
       try {
         files.completeOrDelete(left);
       } catch (IOException failed) {
-        if (!DiskErrors.isIoError(failed) && !DiskErrors.isWriteProtected(failed)) {
+        if (!DiskErrors.isIoError(failed)
+            && !DiskErrors.isWriteProtected(failed)
+            && !DiskErrors.isFull(failed)) {
           throw failed;
         }
         LOG.debug("{} is left to the next start: {}", left, Reason.of(failed));
