@@ -2,6 +2,7 @@ package coffer.node.folder.mirror;
 
 import coffer.kms.rootkey.PrivateFile;
 import coffer.kms.rootkey.RootKeys;
+import coffer.node.runtime.DiskErrors;
 import coffer.node.runtime.Folders;
 import coffer.node.runtime.mark.CheckedText;
 import coffer.store.checksum.Hashes;
@@ -120,9 +121,21 @@ final class KeyFiles {
     return Arrays.equals(files.get(name), content.orElse(null));
   }
 
+  /** A file with a bad sector counts as different, so that a rebuild replaces it. */
+  private boolean isSameIn(Path folder, String name) throws IOException {
+    try {
+      return has(name, read(folder, name));
+    } catch (IOException failed) {
+      if (DiskErrors.isIoError(failed)) {
+        return false;
+      }
+      throw failed;
+    }
+  }
+
   /** Whether another folder's rows are authenticated in the same way. */
   boolean hasCheckOf(Path folder) throws IOException {
-    return has(RootKeys.CHECK_FILE, read(folder, RootKeys.CHECK_FILE));
+    return isSameIn(folder, RootKeys.CHECK_FILE);
   }
 
   /** A digest of the root key's files and the certificate authority. */
@@ -147,7 +160,7 @@ final class KeyFiles {
   /** Gives a folder exactly these files, each durably. The folder must exist. */
   void writeTo(Path folder) throws IOException {
     for (var file : files.entrySet()) {
-      if (!has(file.getKey(), read(folder, file.getKey()))) {
+      if (!isSameIn(folder, file.getKey())) {
         if (!Files.isDirectory(folder)) {
           throw new NoSuchFileException(folder.toString());
         }
