@@ -104,7 +104,7 @@ final class Refill {
         ("the index of %s has diverged: this node has applied other writes than the"
                 + " running nodes, as after one of them was restored from a snapshot. It may be the"
                 + " only one with some acknowledged writes; nothing was deleted. Choose the side to"
-                + " keep: see \"Diverged replicas\" in docs/operate/backup.md")
+                + " keep: see \"Diverged replicas\" in docs/operate/recovery.md")
             .formatted(String.join(" and ", groups)));
   }
 

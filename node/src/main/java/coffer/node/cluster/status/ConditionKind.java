@@ -29,7 +29,7 @@ public enum ConditionKind {
   INDEX_DIVERGED(
       Severity.ERROR,
       "Do not erase these nodes. Choose the side to keep: see \"Diverged replicas\" in"
-          + " docs/operate/backup.md."),
+          + " docs/operate/recovery.md."),
   LOG_STOPPED(
       Severity.ERROR,
       "Look for a full or failing disk in the node's log. The node restarts itself when the disk"
