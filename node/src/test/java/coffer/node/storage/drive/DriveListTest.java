@@ -160,13 +160,21 @@ final class DriveListTest extends DrivesFixture {
   }
 
   @Test
-  void damagedListIsRefusedAndALostOneIsMadeAgain() throws IOException {
-    open("b");
+  void damagedListIsReadFromItsCopyOrRefusedAndALostOneIsMadeAgain() throws IOException {
+    // The end of filling rewrites the list, and a stop at that moment leaves it without a copy.
+    openSettled("b");
     var pieces = writeBlobs(6);
     drives().close();
     var list = path("data/drives");
-    Files.writeString(list, Files.readString(list).replace("drive.1", "drive.2"));
+    var damaged = Files.readString(list).replace("drive.1", "drive.2");
+    Files.writeString(list, damaged);
 
+    open();
+    assertEquals(State.SERVING, status("b").state());
+    drives().close();
+
+    Files.writeString(list, damaged);
+    Files.delete(path("data/drives.copy"));
     assertRefused("its checksum does not match", () -> open("b"));
     Files.delete(list);
     open("b");
