@@ -20,6 +20,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
 /** An in-memory implementation of {@link coffer.node.storage.disk.LocalBlobs}. */
@@ -29,6 +30,11 @@ public final class MemoryLocalBlobs implements LocalBlobs {
 
   /** By piece, a single chunk that is damaged. */
   public final Map<String, Integer> damagedChunks = new ConcurrentHashMap<>();
+
+  /** The cells of shards whose file has lost its footer. Only unchecked ranges of them are read. */
+  public final Map<String, List<byte[]>> footerless = new ConcurrentHashMap<>();
+
+  public final AtomicInteger footerlessReads = new AtomicInteger();
 
   public final Set<String> open = ConcurrentHashMap.newKeySet();
 
@@ -110,6 +116,7 @@ public final class MemoryLocalBlobs implements LocalBlobs {
         }
         open.remove(blobId);
         blobs.put(blobId, chunks);
+        footerless.remove(blobId);
         damaged.remove(blobId);
         damagedChunks.remove(blobId);
         return CompletableFuture.completedFuture(null);
@@ -164,6 +171,16 @@ public final class MemoryLocalBlobs implements LocalBlobs {
   @Override
   public CompletionStage<byte[]> read(String blobId, int chunk, ReadTarget into) {
     return read(blobId, chunk);
+  }
+
+  @Override
+  public CompletionStage<byte[]> readRange(String blobId, StoredRange range) {
+    var cells = footerless.get(blobId);
+    if (cells == null) {
+      return LocalBlobs.super.readRange(blobId, range);
+    }
+    footerlessReads.incrementAndGet();
+    return CompletableFuture.completedFuture(range.copyFrom(cells.get(range.firstChunk())));
   }
 
   @Override

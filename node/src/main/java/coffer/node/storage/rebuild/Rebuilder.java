@@ -12,6 +12,7 @@ import coffer.node.storage.erasure.Stripes;
 import coffer.node.storage.replica.Pieces;
 import coffer.store.HeapShare;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -146,6 +147,28 @@ public final class Rebuilder {
       awaitClosed(retry.job.pieces());
       retry.start(window);
     }
+  }
+
+  /**
+   * Writes a shard again from its own file here, which has lost its footer. Blocks.
+   *
+   * @param sources the blob's whole pieces; one shard of the same code is enough
+   */
+  public Outcome reseal(PieceId.Shard shard, List<Source> sources) throws InterruptedException {
+    var blob = BlobChunks.open(new SourceReads(pieces, damaged), sources, 0, coders).join();
+    var siblings = blob.shards(shard.code());
+    if (siblings.isEmpty()) {
+      return new Failed(new IllegalStateException("no other shard can be read"), false);
+    }
+    var job = new Job(List.of(shard), blob.storedBytes(), sources, Set.of());
+    Supplier<Recipe> recipe = () -> new Resealing(local, shard, siblings.get());
+    var outcome = new CompletableFuture<Outcome>();
+    var window = new Window(memory);
+    new Attempt(job, blob, List.of(recipe), (_, its) -> outcome.complete(its), new ArrayDeque<>())
+        .start(window);
+    window.drain();
+    awaitClosed(job.pieces());
+    return outcome.join();
   }
 
   /** A writer is abandoned in the background, and until then the next is refused. */

@@ -130,9 +130,9 @@ public final class Healing implements DamageReports, AutoCloseable {
     var calls = new RepairCalls(parts.peers(), pieces, view, handler);
     var confirmation = new Confirmation(holders, calls);
     deletions = new Deletions(parts, confirmation, handler, schedule, clock);
-    var tasks = new Tasks(parts, holders, calls);
     var rebuilder = new Rebuilder(local, pieces, parts.throttle(), workers, calls::doubt);
     var outcomes = new Outcomes(shortfall, schedule, clock, this::built);
+    var tasks = new Tasks(parts, holders, calls, new FooterlessShards(local, rebuilder, outcomes));
     repairs =
         new Repairs(
             new Repairs.Parts(local, tasks, rebuilder, shortfall, outcomes),

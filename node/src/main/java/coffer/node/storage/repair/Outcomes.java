@@ -45,11 +45,7 @@ final class Outcomes {
 
   void ended(Task task, PieceId piece, Rebuilder.Outcome outcome) {
     switch (outcome) {
-      case Rebuilder.Built(long bytes) -> {
-        LOG.debug("built piece {}", piece.text());
-        built.accept(piece.text());
-        shortfall.copied(piece.text(), bytes);
-      }
+      case Rebuilder.Built(long bytes) -> built(piece, bytes);
       case Rebuilder.Failed(var cause, boolean beyondRepair) -> {
         if (beyondRepair && task.allAnswered()) {
           lost(piece, piece.equals(task.job().pieces().getFirst()));
@@ -63,6 +59,12 @@ final class Outcomes {
         }
       }
     }
+  }
+
+  void built(PieceId piece, long bytes) {
+    LOG.debug("built piece {}", piece.text());
+    built.accept(piece.text());
+    shortfall.copied(piece.text(), bytes);
   }
 
   /** Counts the pieces of a task that nothing was found for. */

@@ -125,7 +125,7 @@ final class Repairs {
   }
 
   /** A task may build other pieces than those reported: copies, while its shards wait. */
-  private List<Task> ofReports(List<Report> page, Set<String> claimed) {
+  private List<Task> ofReports(List<Report> page, Set<String> claimed) throws InterruptedException {
     var tasks = new ArrayList<Task>();
     var taken = new HashSet<PieceId>();
     for (var task : parts.tasks().ofReports(page, shortfall::forget)) {

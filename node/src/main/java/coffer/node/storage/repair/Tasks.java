@@ -31,6 +31,7 @@ final class Tasks {
   private final Healing.Parts node;
   private final Holders holders;
   private final RepairCalls calls;
+  private final FooterlessShards footerless;
 
   /**
    * The work on one blob.
@@ -76,16 +77,18 @@ final class Tasks {
     }
   }
 
-  Tasks(Healing.Parts node, Holders holders, RepairCalls calls) {
+  Tasks(Healing.Parts node, Holders holders, RepairCalls calls, FooterlessShards footerless) {
     this.node = node;
     this.holders = holders;
     this.calls = calls;
+    this.footerless = footerless;
   }
 
   /** The tasks for a page of a comparison, those with the fewest spare pieces first. */
-  List<Task> of(List<BlobPieces> page) {
+  List<Task> of(List<BlobPieces> page) throws InterruptedException {
     var drives = new Once();
-    return holders.locate(page, this::lacksSources).stream()
+    return locate(page).stream()
+        .filter(found -> !found.blob().pieces().isEmpty())
         .map(found -> task(found, Optional.empty(), drives))
         .sorted(Comparator.comparingInt(Task::spare))
         .toList();
@@ -96,12 +99,10 @@ final class Tasks {
    *
    * @param unneeded gets the pieces that neither are here nor should be
    */
-  List<Task> ofReports(List<Report> page, Consumer<String> unneeded) {
+  List<Task> ofReports(List<Report> page, Consumer<String> unneeded) throws InterruptedException {
     var share = Share.of(node.view());
     var drives = new Once();
-    var located =
-        holders.locate(
-            page.stream().map(report -> listed(report.blob())).toList(), this::lacksSources);
+    var located = locate(page.stream().map(report -> listed(report.blob())).toList());
     var tasks = new ArrayList<Task>();
     for (int at = 0; at < page.size(); at++) {
       var found = located.get(at);
@@ -118,6 +119,16 @@ final class Tasks {
     }
     tasks.sort(Comparator.comparingInt(Task::spare));
     return tasks;
+  }
+
+  /** Locates the blobs in order. A shard that is rescued becomes a source, and needs no task. */
+  private List<Located> locate(List<BlobPieces> page) throws InterruptedException {
+    var located = holders.locate(page, this::lacksSources);
+    var lacking = new ArrayList<BlobPieces>();
+    for (var found : located) {
+      lacking.add(found.blob().with(footerless.rescue(found)));
+    }
+    return lacking.equals(page) ? located : holders.locate(lacking, this::lacksSources);
   }
 
   private BlobPieces listed(BlobPieces blob) {

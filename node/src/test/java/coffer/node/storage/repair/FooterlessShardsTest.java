@@ -1,0 +1,82 @@
+package coffer.node.storage.repair;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import coffer.node.storage.BlobStore;
+import coffer.node.storage.MemoryLocalBlobs;
+import coffer.node.storage.rebuild.SampleBlob;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests of the repair of blobs that depend on a shard whose footer is damaged. */
+final class FooterlessShardsTest {
+  private final RepairedCluster cluster = new RepairedCluster(1, 3);
+  private SampleBlob blob;
+
+  @BeforeEach
+  void storeTwoStripes() {
+    cluster.nodes.forEach(node -> node.disk.drives = 2);
+    cluster.layOut("012", "4+2", "001122");
+    blob = cluster.store(4 * BlobStore.CHUNK_BYTES + 1000, false);
+  }
+
+  private MemoryLocalBlobs disk(int shard) {
+    return cluster.nodes.get(shard / 2).disk;
+  }
+
+  private String id(int shard) {
+    return blob.shard("4+2", shard).text();
+  }
+
+  private void lose(int shard) {
+    disk(shard).blobs.remove(id(shard));
+  }
+
+  private void loseFooter(int shard) {
+    disk(shard).footerless.put(id(shard), disk(shard).blobs.remove(id(shard)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2, 3, 4, 5})
+  void blobWithTwoShardsLostSurvivesTheFooterOfAThird(int shard) {
+    lose((shard + 1) % 6);
+    lose((shard + 2) % 6);
+    loseFooter(shard);
+    cluster.settle();
+    cluster.assertInPlace(blob);
+    cluster.nodes.forEach(node -> assertEquals(0, cluster.healing(node).progress().lost()));
+  }
+
+  @Test
+  void oneFooterRestoresAllOthers() {
+    for (int shard = 1; shard < 6; shard++) {
+      loseFooter(shard);
+    }
+    cluster.settle();
+    cluster.assertInPlace(blob);
+  }
+
+  @Test
+  void damagedCellsGetNoFooterAndAreReadOnce() {
+    lose(0);
+    lose(1);
+    SampleBlob.falsify(disk(2), blob.shard("4+2", 2));
+    loseFooter(2);
+    cluster.settle();
+    assertFalse(disk(2).blobs.containsKey(id(2)));
+    assertEquals(1, cluster.healing(cluster.nodes.get(1)).progress().lost());
+    assertEquals(3, disk(2).footerlessReads.get(), "the first byte, and two cells");
+  }
+
+  @Test
+  void shardWithDamagedCellsIsDecodedFromTheOthers() {
+    lose(3);
+    SampleBlob.falsify(disk(2), blob.shard("4+2", 2));
+    loseFooter(2);
+    cluster.settle();
+    cluster.assertInPlace(blob);
+  }
+}
