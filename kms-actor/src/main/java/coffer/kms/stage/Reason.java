@@ -30,6 +30,11 @@ public final class Reason {
   private static final Pattern WORD_BOUNDARY =
       Pattern.compile("(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])|\\$");
 
+  /** The JDK's words for bytes that are not TLS, on a socket and in an engine. */
+  private static final Pattern NOT_TLS =
+      Pattern.compile(
+          "Unsupported or unrecognized SSL message|Unrecognized SSL message, plaintext connection\\?");
+
   private Reason() {}
 
   /** Returns a phrase that can follow a colon, such as {@code /data/index does not exist}. */
@@ -82,8 +87,12 @@ public final class Reason {
   }
 
   private static String plain(String message) {
+    var explained =
+        NOT_TLS
+            .matcher(message)
+            .replaceAll("the other side does not use TLS (a URL for it must begin with http://)");
     return QUOTED_CLASS
-        .matcher(message)
+        .matcher(explained)
         .replaceAll(quoted -> quoted.group(2) == null ? words(quoted.group(1)) : "");
   }
 

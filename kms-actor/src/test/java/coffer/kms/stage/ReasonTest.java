@@ -49,6 +49,9 @@ final class ReasonTest {
             new IOException("flush failed: " + full), "flush failed: No space left on device"),
         arguments(new IOException("call: " + new TimeoutException()), "call: timeout"),
         arguments(new IOException("KMS: NotFoundException"), "KMS: NotFoundException"),
+        arguments(
+            new IOException("call: Unrecognized SSL message, plaintext connection?"),
+            "call: the other side does not use TLS (a URL for it must begin with http://)"),
         arguments(new IOException(), "I/O error"),
         arguments(new EOFException(), "unexpected end of data"),
         arguments(new ClosedChannelException(), "closed channel"),

@@ -16,7 +16,10 @@ import picocli.CommandLine.Command;
 /** The command {@code coffer} and its subcommands. */
 @Command(
     name = "coffer",
-    description = "An S3-compatible object store that encrypts all objects at rest.",
+    description = {
+      "An S3-compatible object store that encrypts all objects at rest.",
+      "Manage buckets, objects, users and KMS keys with the AWS CLI, an SDK or the console."
+    },
     customSynopsis = "coffer COMMAND [OPTIONS]",
     footerHeading = "%nEnvironment:%n",
     footer = {
@@ -45,47 +48,6 @@ import picocli.CommandLine.Command;
       "All settings: docs/reference/configuration.md"
     })
 public final class CofferCommand {
-  private static final List<String> NAMES =
-      List.of(
-          "serve",
-          "init",
-          "token",
-          "status",
-          "trace",
-          "check",
-          "drive",
-          "layout",
-          "ok-to-stop",
-          "maintenance",
-          "decommission",
-          "recover",
-          "history",
-          "clock",
-          "quarantine",
-          "pace",
-          "account",
-          "quota",
-          "job",
-          "key-dependents",
-          "retire-key",
-          "rekey",
-          "session",
-          "target",
-          "replication",
-          "audit",
-          "doctor",
-          "authority",
-          "root-credentials",
-          "root-key",
-          "login",
-          "backup",
-          "restore",
-          "import",
-          "cluster",
-          "lab",
-          "completion",
-          "version");
-
   private CofferCommand() {}
 
   /**
@@ -174,7 +136,7 @@ public final class CofferCommand {
 
   private static StartException unknown(String name) {
     var hint =
-        NearestName.of(name, NAMES)
+        NearestName.of(name, CommandGroup.names())
             .map(near -> ": did you mean " + near + "?")
             .orElse(": try coffer --help");
     return new StartException("unknown command " + name + hint);
@@ -182,7 +144,7 @@ public final class CofferCommand {
 
   static CommandTree all() {
     return new CommandTree(
-        new CofferCommand(), NAMES.stream().map(name -> command(name).orElseThrow()).toList());
+        new CofferCommand(), CommandGroup.names().stream().map(name -> command(name).orElseThrow()).toList());
   }
 
   /** Returns the help of a command or verb, or of {@code coffer} itself if there is none such. */

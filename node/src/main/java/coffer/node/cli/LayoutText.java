@@ -146,7 +146,7 @@ final class LayoutText {
   }
 
   private static String loss(Tolerance tolerance) {
-    return tolerance.equals(Tolerance.NONE) ? "no loss" : "the loss of " + tolerance.text();
+    return tolerance.equals(Tolerance.NONE) ? "no failure" : "the loss of " + tolerance.text();
   }
 
   static String maintenance(LayoutReport report) {

@@ -26,7 +26,12 @@ final class Usage {
     spec.addOption(
         OptionSpec.builder("-h", "--help").usageHelp(true).description("prints this help").build());
     var usage = spec.usageMessage().width(WIDTH).sortOptions(false).abbreviateSynopsis(true);
-    usage.commandListHeading("%nCommands:%n");
+    if (command.getParent() == null) {
+      usage.commandListHeading("");
+      command.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, Usage::byTask);
+    } else {
+      usage.commandListHeading("%nCommands:%n");
+    }
     if (usage.customSynopsis().length == 0 && !spec.subcommands().isEmpty()) {
       usage.customSynopsis(spec.qualifiedName() + " COMMAND [OPTIONS]");
     }
@@ -44,6 +49,16 @@ final class Usage {
         + CommandTree.localReason(spec)
             .map(reason -> "\nRuns only on the machine that has the files: " + reason + ".\n")
             .orElse("");
+  }
+
+  /** Lists all commands in one table, so that the columns of all groups are aligned. */
+  private static String byTask(Help help) {
+    var table = help.commandList();
+    for (var group : CommandGroup.ALL) {
+      var firstRow = "(?m)^(?=  " + group.commands().getFirst() + " )";
+      table = table.replaceFirst(firstRow, "\n" + group.heading() + ":\n");
+    }
+    return table;
   }
 
   private static String options(Help help, List<OptionSpec> shared, boolean brief) {

@@ -97,6 +97,15 @@ final class CofferCommandTest {
   }
 
   @Test
+  void overviewGroupsTheCommandsByTask() {
+    var overview = CofferCommand.usage(List.of());
+    for (var group : CommandGroup.ALL) {
+      var start = "\n\n%s:\n  %s ".formatted(group.heading(), group.commands().getFirst());
+      assertTrue(overview.contains(start), overview);
+    }
+  }
+
+  @Test
   void everyCommandAndVerbHasItsOwnHelp() {
     for (var command : CommandTree.walk(CofferCommand.all().root()).skip(1).toList()) {
       var spec = command.getCommandSpec();

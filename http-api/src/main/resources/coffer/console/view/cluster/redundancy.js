@@ -12,7 +12,7 @@ function losses({zones, nodes, drives}) {
   const named = Object.entries({zone: zones, node: nodes, drive: drives})
     .filter(([, count]) => count > 0)
     .map(([noun, count]) => counted(count, noun));
-  return named.join(', or ') || 'Nothing';
+  return named.join(', or ') || 'None';
 }
 
 /** @param {unknown} value @param {string | null} [remark] */
@@ -64,7 +64,7 @@ export function redundancyPanel({canFail, layout, nodes, lastBackup}) {
     <header><h2>Redundancy</h2></header>
     <div>
       ${factList([
-        ['Can fail now', remarked(html`<strong>${now ? losses(now) : 'Unknown'}</strong>`, limit && `because ${limit}`)],
+        ['Fault tolerance', remarked(html`<strong>${now ? losses(now) : 'Unknown'}</strong>`, limit && `because ${limit}`)],
         ['Target', losses(target)],
         ['Erasure code', coding(placed(region.scope))],
         ['Usable space', space(region.freeBytes)],

@@ -109,8 +109,8 @@ final class DriveChecks {
             Finding.warning(
                 "drives",
                 String.join(", ", folders)
-                    + " are on one file system: they count as separate drives, but fill up and"
-                    + " fail together. Is a disk not mounted?"));
+                    + " are on one file system: they fill up and fail together, so the fault"
+                    + " tolerance counts them as one drive. Is a disk not mounted?"));
       }
     }
     return findings;

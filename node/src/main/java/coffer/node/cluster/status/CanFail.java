@@ -76,7 +76,7 @@ public record CanFail(
   /** Lines for the status in a terminal. */
   String text() {
     var free = scopes.getFirst().freeBytes;
-    return "  can fail now: %s (target: %s)%s\n"
+    return "  fault tolerance: %s (target: %s)%s\n"
             .formatted(
                 now == null ? "unknown" : now.text(),
                 target.text(),

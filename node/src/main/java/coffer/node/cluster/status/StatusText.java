@@ -100,7 +100,7 @@ final class StatusText {
   }
 
   private static String totals(ClusterStatus status) {
-    var line = "  blobs with too few replicas: ";
+    var line = "  blobs with too few copies or shards: ";
     var blobs = status.blobs();
     long under = status.underReplicated() - Objects.requireNonNullElse(blobs.moving(), 0L);
     if (blobs.equals(BlobCounts.UNKNOWN) && status.conditions().isEmpty()) {
@@ -122,15 +122,19 @@ final class StatusText {
   private static String blobs(ClusterStatus.Node node) {
     var text = new StringBuilder();
     if (node.missingRuns() > 0) {
-      text.append(", ").append(count(node.missingRuns(), "missing blob"));
+      text.append(", ").append(pieces(node.missingRuns())).append(" missing");
     }
     if (node.healedRuns() > 0) {
-      text.append(", ").append(count(node.healedRuns(), "repaired blob"));
+      text.append(", ").append(pieces(node.healedRuns())).append(" repaired");
     }
     if (node.unmovedRuns() > 0) {
-      text.append(", ").append(count(node.unmovedRuns(), "blob")).append(" to move away");
+      text.append(", ").append(pieces(node.unmovedRuns())).append(" to move away");
     }
     return text.toString();
+  }
+
+  private static String pieces(long number) {
+    return count(number, "copy or shard", "copies or shards");
   }
 
   private static String count(long number, String noun) {

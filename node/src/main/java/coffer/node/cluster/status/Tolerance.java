@@ -3,7 +3,7 @@ package coffer.node.cluster.status;
 import coffer.node.runtime.Count;
 import java.util.ArrayList;
 
-/** Any so many zones, or nodes, or drives may fail at once, and every object is still served. */
+/** If up to this many zones, nodes or drives fail at once, every object is still served. */
 public record Tolerance(int zones, int nodes, int drives) {
   public static final Tolerance NONE = new Tolerance(0, 0, 0);
 
@@ -16,7 +16,7 @@ public record Tolerance(int zones, int nodes, int drives) {
     return and(target).equals(target);
   }
 
-  /** For example {@code 1 node, or 2 drives}, or {@code nothing}. */
+  /** For example {@code 1 node, or 2 drives}, or {@code none}. */
   public String text() {
     var losses = new ArrayList<String>();
     if (zones > 0) {
@@ -28,6 +28,6 @@ public record Tolerance(int zones, int nodes, int drives) {
     if (drives > 0) {
       losses.add(Count.of(drives, "drive"));
     }
-    return losses.isEmpty() ? "nothing" : String.join(", or ", losses);
+    return losses.isEmpty() ? "none" : String.join(", or ", losses);
   }
 }

@@ -114,7 +114,7 @@ record JsonService(String name, URI url, Optional<Path> authority) {
               .formatted(name, reason),
           cause);
     }
-    return cause instanceof SSLException && reason.contains("nrecognized SSL message")
+    return cause instanceof SSLException && reason.contains("does not use TLS")
         ? new RootKeyException(name + " does not use TLS: its URL must begin with http://", cause)
         : new UnreachableKeyException(name + " does not answer: " + reason, cause);
   }

@@ -51,7 +51,7 @@ final class BlobHealthTest {
     assertEquals(List.of("BLOBS_MOVING 40"), cluster.conditions());
     assertTrue(cluster.status().healthy());
     assertEquals(40, cluster.status().underReplicated());
-    assertTrue(StatusPage.text(cluster.status()).contains("too few replicas: 0\n"));
+    assertTrue(StatusPage.text(cluster.status()).contains("too few copies or shards: 0\n"));
 
     cluster.node("b").missing = 123;
     assertEquals(List.of("BLOBS_MISPLACED 3", "BLOBS_MOVING 40"), cluster.conditions());

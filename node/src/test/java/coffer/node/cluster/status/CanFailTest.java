@@ -133,6 +133,17 @@ final class CanFailTest {
     return five;
   }
 
+  @Test
+  void textSaysWhenNoFailureIsTolerated() {
+    var now = Tolerance.NONE;
+    var target = new Tolerance(0, 1, 2);
+    var vital = new CanFail.Vital(Map.of(), Map.of(), Map.of(), Map.of());
+    var region = new CanFail.OfScope("region", true, now, target, "a node is down", null, vital);
+    assertEquals(
+        "  fault tolerance: none (target: 1 node, or 2 drives), because a node is down\n",
+        CanFail.of(List.of(region)).text());
+  }
+
   private static CanFail figureOf(ReportingNodes nodes) {
     return Objects.requireNonNull(nodes.status().canFail());
   }

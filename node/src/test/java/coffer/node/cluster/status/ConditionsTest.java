@@ -88,7 +88,7 @@ final class ConditionsTest {
     cluster.node("c").down = true;
     assertEquals(List.of("ZONE_DOWN 1", "NODES_DOWN 1", "BLOBS_UNKNOWN 2"), cluster.conditions());
     assertEquals(BlobCounts.UNKNOWN, cluster.status().blobs());
-    assertTrue(StatusPage.text(cluster.status()).contains("too few replicas: unknown\n"));
+    assertTrue(StatusPage.text(cluster.status()).contains("too few copies or shards: unknown\n"));
     assertTrue(StatusPage.json(cluster.status()).contains("\"lost\":null"));
     assertEquals(List.of("a"), counters());
 

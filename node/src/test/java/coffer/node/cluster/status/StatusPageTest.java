@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -34,18 +35,29 @@ final class StatusPageTest {
   @Test
   void portThatClosesConnectionsMayHaveTls() throws IOException {
     try (var port = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
-      Thread.startVirtualThread(() -> closeAll(port));
+      Thread.startVirtualThread(() -> answerAll(port, ""));
       var url = URI.create("http://127.0.0.1:" + port.getLocalPort());
       var refused = assertThrows(StartException.class, () -> StatusPage.ask(url, Optional.empty()));
       assertTrue(String.valueOf(refused.getMessage()).contains("https://"), refused.getMessage());
     }
   }
 
-  private static void closeAll(ServerSocket port) {
+  @Test
+  void portThatAnswersInPlainHttpHasNoTls() throws IOException {
+    try (var port = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
+      Thread.startVirtualThread(() -> answerAll(port, "HTTP/1.1 400 Bad Request\r\n\r\n"));
+      var url = URI.create("https://127.0.0.1:" + port.getLocalPort());
+      var refused = assertThrows(StartException.class, () -> StatusPage.ask(url, Optional.empty()));
+      assertTrue(String.valueOf(refused.getMessage()).contains("http://"), refused.getMessage());
+    }
+  }
+
+  private static void answerAll(ServerSocket port, String answer) {
     try {
       while (true) {
         var client = port.accept();
         client.getInputStream().read(new byte[8192]);
+        client.getOutputStream().write(answer.getBytes(StandardCharsets.US_ASCII));
         client.close();
       }
     } catch (IOException closed) {
@@ -64,9 +76,9 @@ final class StatusPageTest {
     assertEquals(
         """
         cluster c1
-          node zone1-az1/n1           up        http://127.0.0.1:9000 n1, 1 missing blob, 2 repaired blobs, 3 blobs to move away
+          node zone1-az1/n1           up        http://127.0.0.1:9000 n1, 1 copy or shard missing, 2 copies or shards repaired, 3 copies or shards to move away
           group region                leader zone1-az1/n1, voters zone1-az1/n1, 1 listener
-          blobs with too few replicas: 4
+          blobs with too few copies or shards: 4
         NOT HEALTHY
         """,
         StatusPage.text(status));
