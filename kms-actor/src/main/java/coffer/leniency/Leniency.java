@@ -47,6 +47,12 @@ public enum Leniency {
       "They copy within the session's bucket.",
       "`403 AccessDenied`. Sign them with IAM credentials, as the SDKs do."),
 
+  BULK_DELETION_OF_BLANK_KEY(
+      Area.DIRECTORY_BUCKETS,
+      "DeleteObjects with a key that has only white space",
+      "It deletes that object like any other.",
+      "`400 InvalidRequest`, and no object is deleted. Use DeleteObject for that key."),
+
   // Encryption
 
   SSE_C_IN_NEW_BUCKET(

@@ -309,6 +309,22 @@ final class StrictModeIT {
     }
   }
 
+  @BothModes(Leniency.BULK_DELETION_OF_BLANK_KEY)
+  void blankKeyFailsTheWholeDeletion(Strictness mode) {
+    try (var s3 = server(mode).s3()) {
+      var bucket = DirectoryBuckets.create(s3, "blank");
+      var keys = List.of("file", " ");
+      keys.forEach(key -> UserClients.put(s3, bucket, key));
+      var objects = keys.stream().map(key -> ObjectIdentifier.builder().key(key).build()).toList();
+      assertRefusedIfStrict(
+          mode,
+          "400 InvalidRequest",
+          () -> s3.deleteObjects(all -> all.bucket(bucket).delete(its -> its.objects(objects))));
+      int left = s3.listObjectsV2(list -> list.bucket(bucket)).keyCount();
+      assertEquals(mode == Strictness.STRICT ? 2 : 0, left);
+    }
+  }
+
   @BothModes(Leniency.SSE_C_IN_NEW_BUCKET)
   void newBucketBlocksCustomerKeysUntilTheyAreAllowed(Strictness mode) throws Exception {
     assertEquals(200, asRoot(mode, "s3", "PUT", "/customer", Map.of(), "").statusCode());

@@ -17,7 +17,9 @@ import coffer.http.wire.RequestFacts;
 import coffer.http.wire.S3Response;
 import coffer.http.wire.checksum.DeclaredChecksums;
 import coffer.kms.stage.RequestScope;
+import coffer.leniency.Leniency;
 import coffer.store.bucket.Bucket;
+import coffer.store.bucket.BucketKind;
 import coffer.store.object.BoundedParallel;
 import coffer.store.object.Objects;
 import coffer.store.object.Objects.Deletion;
@@ -67,7 +69,7 @@ public final class DeleteObjects implements S3Operation {
               requireChecksum(call.request().headers());
               RequestLock.checkBypass(call, bucket);
               return RequestBodies.collect(call, MAX_BODY_BYTES)
-                  .thenApply(DeleteRequest::parse)
+                  .thenApply(body -> parse(call, bucket, body))
                   .thenCompose(
                       request ->
                           run(
@@ -75,6 +77,18 @@ public final class DeleteObjects implements S3Operation {
                               entry -> delete(call, bucket, entry),
                               call.request().facts()));
             });
+  }
+
+  private static DeleteRequest parse(S3Call call, Bucket bucket, byte[] body) {
+    var request = DeleteRequest.parse(body);
+    if (bucket.kind() == BucketKind.DIRECTORY
+        && request.entries().stream().anyMatch(entry -> entry.key().isBlank())) {
+      call.require(
+          Leniency.BULK_DELETION_OF_BLANK_KEY,
+          S3Error.InvalidRequest,
+          "In a directory bucket, DeleteObjects does not support keys that have only white space.");
+    }
+    return request;
   }
 
   /** Requires a checksum of the request body, as the API does. */
