@@ -34,6 +34,8 @@ find_jdk() {
     echo "${JAVA_HOME:-}"
     java=$(command -v java) && dirname -- "$(dirname -- "$(readlink -f -- "$java")")"
     printf '%s\n' /usr/lib/jvm/*25*
+    # On macOS, the java on the PATH only passes its arguments on to a JDK.
+    [[ ! -x /usr/libexec/java_home ]] || /usr/libexec/java_home -v 25 2> /dev/null
     [[ -r "$cache" ]] && sed -n 's|.*<jdkHome>\(.*\)</jdkHome>.*|\1|p' "$cache"
   )
   fail "no JDK 25 found; install one, or set COFFER_JAVA_HOME"
@@ -97,7 +99,17 @@ show_steps() {
 
 # The caller has opened target/build.lock as descriptor 9.
 await_build_lock() {
-  flock --nonblock 9 || { say "waiting for another build of this checkout" && flock 9; }
+  lock_build --nonblock || { say "waiting for another build of this checkout" && lock_build; }
+}
+
+# lock_build [--nonblock]: macOS has no flock, so Perl makes the same system call there. The lock lasts until descriptor 9 is closed.
+lock_build() {
+  if command -v flock > /dev/null; then
+    flock "$@" 9
+  else
+    # shellcheck disable=SC2016 # the variables are Perl's
+    perl -MFcntl=:flock -e 'open(my $file, ">&=", 9) or die $!; exit !flock($file, LOCK_EX | (@ARGV ? LOCK_NB : 0))' -- "$@"
+  fi
 }
 
 # build_once MARK "SOURCE MODULE..." ARGUMENT...: runs build with the arguments, unless the mark is newer than those modules.
@@ -113,7 +125,7 @@ build_once() {
     # Sources that are changed from now on are newer than this build.
     touch "$root/target/build.began"
     build "${@:3}"
-    touch --reference "$root/target/build.began" "$mark"
+    touch -r "$root/target/build.began" "$mark"
   } 9> "$root/target/build.lock"
 }
 

@@ -1,5 +1,6 @@
 # Sourced with root set: where a node's files are, and how its JVM is started. They are where Maven makes them in a
 # checkout, and in node/ of an unpacked archive.
+# The bash of macOS takes an empty array for an unset variable, which is why some arrays are expanded as ${name[@]+"${name[@]}"}.
 config=
 if [[ -d "$root/deploy" ]]; then
   node_files=$root/node/target data=$root/data lab_files=$root/deploy/lab/target
@@ -77,7 +78,7 @@ has_few_cores() {
   # These variables are meant for other programs, but nproc would obey them.
   [[ "$(OMP_NUM_THREADS='' OMP_THREAD_LIMIT='' nproc 2> /dev/null)" != [1-4] ]] || return 0
   find_cgroups "$1" cpu
-  for cgroup in "${cgroups[@]}"; do
+  for cgroup in ${cgroups[@]+"${cgroups[@]}"}; do
     quota='' period=''
     if [[ -r "$cgroup/cpu.max" ]]; then
       read -r quota period < "$cgroup/cpu.max"
@@ -111,7 +112,7 @@ find_share() {
     [[ "$name" != MemTotal: ]] || total=$((kib >> 10))
   fi
   find_cgroups "$system" memory
-  for cgroup in "${cgroups[@]}"; do
+  for cgroup in ${cgroups[@]+"${cgroups[@]}"}; do
     for file in "$cgroup"/memory.{max,high,limit_in_bytes}; do
       limit=
       [[ ! -r "$file" ]] || read -r limit < "$file" || true
@@ -182,11 +183,10 @@ add_s3_client() {
 
 # start_jvm ARGUMENT...: becomes the JVM in java_home, which runs the command that the arguments are.
 start_jvm() {
-  local prepared=()
   size_jvm "${1:-}"
-  [[ "${1:-}" =~ ^(serve|cluster)$ ]] || jvm_options+=("${command_options[@]}")
-  [[ ! -e "$cache" ]] || prepared+=(-XX:AOTCache="$cache" -Xlog:aot*=off,cds*=off)
-  [[ ! -d "$native" ]] || prepared+=("-Djava.library.path=$native")
+  [[ "${1:-}" =~ ^(serve|cluster)$ ]] || jvm_options+=(${command_options[@]+"${command_options[@]}"})
+  [[ ! -e "$cache" ]] || jvm_options+=(-XX:AOTCache="$cache" -Xlog:aot*=off,cds*=off)
+  [[ ! -d "$native" ]] || jvm_options+=("-Djava.library.path=$native")
   # Two arenas: native memory of RocksDB would otherwise be kept once for each thread.
   export MALLOC_ARENA_MAX=${MALLOC_ARENA_MAX:-2}
   # RocksDB's cache is read at random: huge pages, where the kernel gives them to those who ask.
@@ -198,7 +198,7 @@ start_jvm() {
   [[ "${1:-}" =~ ^(serve|init|cluster|version)$ ]] || add_s3_client
   export CLASSPATH
   # shellcheck disable=SC2086 # options are words
-  exec "$java_home/bin/java" "${jvm_options[@]}" "${prepared[@]}" ${COFFER_JAVA_OPTS:-} coffer.node.Main "$@"
+  exec "$java_home/bin/java" "${jvm_options[@]}" ${COFFER_JAVA_OPTS:-} coffer.node.Main "$@"
 }
 
 # start_lab ARGUMENT...: becomes the JVM of "coffer lab". Nodes never have its classes.

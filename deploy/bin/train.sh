@@ -37,7 +37,7 @@ node() {
     options+=("$1")
     shift
   done
-  exec "$java_home/bin/java" "${jvm_options[@]}" "${options[@]}" -cp "$(class_path)" "${main:-coffer.node.Main}" "$@"
+  exec "$java_home/bin/java" "${jvm_options[@]}" ${options[@]+"${options[@]}"} -cp "$(class_path)" "${main:-coffer.node.Main}" "$@"
 }
 
 await_ready() {

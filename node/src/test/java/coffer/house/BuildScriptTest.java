@@ -15,6 +15,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How {@code deploy/bin/build.sh} runs Maven, in a checkout and with a path of their own. */
 final class BuildScriptTest {
@@ -90,8 +92,11 @@ final class BuildScriptTest {
     assertEquals(2, builds().size());
   }
 
-  @Test
-  void twoCommandsShareOneBuild() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"flock", "perl"})
+  void twoCommandsShareOneBuild(String locker) throws Exception {
+    Files.delete(folder.resolve("path/flock"));
+    script("path/" + locker, "exec /usr/bin/" + locker + " \"$@\"");
     script("mvnw", "sleep 0.3; echo once >> builds");
     run(0, "build_node & build_node; wait $!");
     assertEquals(List.of("once"), builds());

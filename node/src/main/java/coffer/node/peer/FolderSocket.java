@@ -19,8 +19,10 @@ public enum FolderSocket {
   ADMIN("admin.sock"),
   BACKUP("backup.sock");
 
-  /** Linux takes at most 107 bytes as the path of a socket. */
-  private static final int PATH_BYTES_MAX = 107;
+  /** The longest path of a socket that the JDK takes on macOS; on Linux it takes 106 bytes. */
+  private static final int PATH_BYTES_MAX = 102;
+
+  private static final Path DESCRIPTORS = Path.of("/proc/self/fd");
 
   private final String name;
 
@@ -30,7 +32,7 @@ public enum FolderSocket {
 
   /** A use of the socket's path. */
   @FunctionalInterface
-  private interface Use<T> {
+  interface Use<T> {
     T at(UnixDomainSocketAddress address) throws IOException;
   }
 
@@ -80,15 +82,34 @@ public enum FolderSocket {
     if (path.toString().getBytes(StandardCharsets.UTF_8).length <= PATH_BYTES_MAX) {
       return use.at(UnixDomainSocketAddress.of(path));
     }
-    // A long path is shortened by way of a descriptor of the folder.
+    return Files.isDirectory(DESCRIPTORS) ? byDescriptor(data, use) : byLink(data, use);
+  }
+
+  /** Shortens a long path by way of a descriptor of the folder, which needs no writable place. */
+  private <T> T byDescriptor(Path data, Use<T> use) throws IOException {
     try (var folder = FileChannel.open(data, StandardOpenOption.READ);
-        var descriptors = Files.newDirectoryStream(Path.of("/proc/self/fd"))) {
+        var descriptors = Files.newDirectoryStream(DESCRIPTORS)) {
       for (var descriptor : descriptors) {
         if (folder.isOpen() && Files.exists(descriptor) && Files.isSameFile(descriptor, data)) {
           return use.at(UnixDomainSocketAddress.of(descriptor.resolve(name)));
         }
       }
     }
-    throw new IOException("the path of the socket is too long: " + path);
+    throw new IOException("the path of the socket is too long: " + data.resolve(name));
+  }
+
+  /**
+   * Shortens a long path by way of a link, in a folder that only this user can change. The usual
+   * temporary folder of macOS has a long path itself.
+   */
+  <T> T byLink(Path data, Use<T> use) throws IOException {
+    var link = Files.createTempDirectory(Path.of("/tmp"), "coffer").resolve("data");
+    try {
+      Files.createSymbolicLink(link, data.toAbsolutePath());
+      return use.at(UnixDomainSocketAddress.of(link.resolve(name)));
+    } finally {
+      Files.deleteIfExists(link);
+      Files.delete(link.resolveSibling(""));
+    }
   }
 }
