@@ -33,7 +33,8 @@ public final class Reason {
   /** The JDK's words for bytes that are not TLS, on a socket and in an engine. */
   private static final Pattern NOT_TLS =
       Pattern.compile(
-          "Unsupported or unrecognized SSL message|Unrecognized SSL message, plaintext connection\\?");
+          "Unsupported or unrecognized SSL message|Unrecognized SSL message, plaintext"
+              + " connection\\?");
 
   private Reason() {}
 

@@ -144,7 +144,8 @@ public final class CofferCommand {
 
   static CommandTree all() {
     return new CommandTree(
-        new CofferCommand(), CommandGroup.names().stream().map(name -> command(name).orElseThrow()).toList());
+        new CofferCommand(),
+        CommandGroup.names().stream().map(name -> command(name).orElseThrow()).toList());
   }
 
   /** Returns the help of a command or verb, or of {@code coffer} itself if there is none such. */

@@ -43,7 +43,9 @@ final class FooterlessShards {
   List<PieceId> rescue(Located found) throws InterruptedException {
     var lacking = new ArrayList<PieceId>();
     for (var piece : found.blob().pieces()) {
-      if (!(piece instanceof PieceId.Shard shard && isNeeded(shard, found) && reseal(shard, found))) {
+      if (!(piece instanceof PieceId.Shard shard
+          && isNeeded(shard, found)
+          && reseal(shard, found))) {
         lacking.add(piece);
       }
     }
