@@ -68,7 +68,7 @@ final class ThreadsTest {
           """,
           "a start or a stop that may hang",
           "StartupFutures NodeSupervisor AbandonedParts Adoption OpenDrive PeerAddresses"
-              + " PlaceLock");
+              + " PlaceLock SlowStopLog");
 
   @Test
   void onlyListedClassesStartThreads() throws IOException {

@@ -44,7 +44,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -54,7 +53,7 @@ import org.slf4j.LoggerFactory;
 public final class Node implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Node.class);
 
-  private static final long SLOW_STOP_S = 3;
+  private static final Duration SLOW_STOP = Duration.ofSeconds(5);
   private static final Duration ROOM_INTERVAL = Duration.ofSeconds(1);
   private static final Duration SEAL_INTERVAL =
       Duration.ofMillis(Long.getLong("coffer.seal.check.ms", 60_000));
@@ -436,18 +435,15 @@ public final class Node implements AutoCloseable {
   @Override
   public synchronized void close() {
     watch.ifPresent(FolderWatch::lookNow);
-    while (!running.isEmpty()) {
-      var part = running.pop();
-      long begun = System.nanoTime();
-      if (!leavingHome) {
-        stop(part);
-      } else if (!abandoned.stop(() -> stop(part), part.holdsDrives())) {
-        LOG.warn("{} does not stop; going on without it", part.name);
-        continue;
-      }
-      long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun);
-      if (seconds >= SLOW_STOP_S) {
-        LOG.info("{} took {} s to stop", part.name, seconds);
+    try (var slowStop = new SlowStopLog(SLOW_STOP, LOG::info)) {
+      while (!running.isEmpty()) {
+        var part = running.pop();
+        slowStop.begin(part.name);
+        if (!leavingHome) {
+          stop(part);
+        } else if (!abandoned.stop(() -> stop(part), part.holdsDrives())) {
+          LOG.warn("{} does not stop; going on without it", part.name);
+        }
       }
     }
   }
