@@ -72,6 +72,13 @@ public record Stripes(Code code, long blobBytes, boolean small) {
     return (int) Math.min(bytes, Math.ceilDiv(bytes, code.data() * unit) * unit);
   }
 
+  /** The number of zeros that fill up a shard's cell in a stripe. Parity has none. */
+  public int paddingBytes(int stripe, int shard) {
+    int cell = cellBytes(stripe);
+    long start = (long) stripe * code.data() * CHUNK + (long) shard * cell;
+    return shard < code.data() ? Math.clamp(start + cell - blobBytes, 0, cell) : 0;
+  }
+
   /** The length of each shard. */
   public long shardBytes() {
     return (count() - 1L) * CHUNK + cellBytes(count() - 1);

@@ -12,7 +12,6 @@ import coffer.node.storage.erasure.Stripes;
 import coffer.node.storage.replica.Pieces;
 import coffer.store.HeapShare;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -142,33 +141,53 @@ public final class Rebuilder {
       new Attempt(job, blob, Recipe.of(job.pieces(), blob, coders), outcomes, retries)
           .start(window);
     }
+    drain(window, retries);
+  }
+
+  /**
+   * Builds a shard with the help of its own damaged file, whose cells are read unchecked. That
+   * succeeds if the damage has hit only the footer, or bytes that stand for padding. The result
+   * must have the checksum that the other shards record for it. Blocks.
+   *
+   * @param own the shard on this node
+   * @param others the blob's other pieces; one shard of the same code may be enough
+   */
+  public Outcome rescue(Source own, List<Source> others) throws InterruptedException {
+    var shard = (PieceId.Shard) own.piece();
+    var reads = new SourceReads(pieces, damaged);
+    var siblings = BlobChunks.open(reads, others, 0, coders).join().shards(shard.code());
+    if (siblings.isEmpty()) {
+      return new Failed(new IllegalStateException("no other shard can be read"), false);
+    }
+    var sums = siblings.get().sums();
+    var stripes = siblings.get().stripes();
+    reads.readUnchecked(own, sums, stripes);
+    var sources = Stream.concat(Stream.of(own), others.stream()).toList();
+    var blob = BlobChunks.open(reads, sources, sums.blobBytes(), coders).join();
+    var numbers = List.of(shard.number());
+    var recipes = new ArrayList<Supplier<Recipe>>();
+    blob.shards(shard.code()).ifPresent(shards -> recipes.add(() -> new Decoding(shards, numbers)));
+    if (blob.isReadable()) {
+      // Cutting drops the decoded padding, and writes zeros in its place.
+      recipes.add(() -> new Cutting(blob, stripes, numbers, Optional.of(sums), coders));
+    }
+    var job = new Job(List.of(shard), sums.blobBytes(), sources, Set.of());
+    var outcome = new CompletableFuture<Outcome>();
+    var window = new Window(memory);
+    var retries = new ConcurrentLinkedQueue<Attempt>();
+    new Attempt(job, blob, recipes, (_, its) -> outcome.complete(its), retries).start(window);
+    drain(window, retries);
+    awaitClosed(job.pieces());
+    return outcome.join();
+  }
+
+  /** Waits for the attempts in the window, and makes those that follow from their failures. */
+  private void drain(Window window, Queue<Attempt> retries) throws InterruptedException {
     for (window.drain(); !retries.isEmpty(); window.drain()) {
       var retry = retries.remove();
       awaitClosed(retry.job.pieces());
       retry.start(window);
     }
-  }
-
-  /**
-   * Writes a shard again from its own file here, which has lost its footer. Blocks.
-   *
-   * @param sources the blob's whole pieces; one shard of the same code is enough
-   */
-  public Outcome reseal(PieceId.Shard shard, List<Source> sources) throws InterruptedException {
-    var blob = BlobChunks.open(new SourceReads(pieces, damaged), sources, 0, coders).join();
-    var siblings = blob.shards(shard.code());
-    if (siblings.isEmpty()) {
-      return new Failed(new IllegalStateException("no other shard can be read"), false);
-    }
-    var job = new Job(List.of(shard), blob.storedBytes(), sources, Set.of());
-    Supplier<Recipe> recipe = () -> new Resealing(local, shard, siblings.get());
-    var outcome = new CompletableFuture<Outcome>();
-    var window = new Window(memory);
-    new Attempt(job, blob, List.of(recipe), (_, its) -> outcome.complete(its), new ArrayDeque<>())
-        .start(window);
-    window.drain();
-    awaitClosed(job.pieces());
-    return outcome.join();
   }
 
   /** A writer is abandoned in the background, and until then the next is refused. */

@@ -11,7 +11,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /** A way to make some pieces of one blob together, a chunk or cell of each in every step. */
-sealed interface Recipe permits Copying, Decoding, Cutting, Resealing {
+sealed interface Recipe permits Copying, Decoding, Cutting {
 
   /**
    * The result of a step.

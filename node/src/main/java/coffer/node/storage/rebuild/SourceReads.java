@@ -1,8 +1,13 @@
 package coffer.node.storage.rebuild;
 
+import coffer.node.storage.BlobStore;
 import coffer.node.storage.ShardSums;
+import coffer.node.storage.StoredRange;
+import coffer.node.storage.erasure.Stripes;
 import coffer.node.storage.replica.Pieces;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -23,7 +28,11 @@ final class SourceReads {
   private final Set<Source> failing = ConcurrentHashMap.newKeySet();
 
   private final Set<Source> reported = ConcurrentHashMap.newKeySet();
+  private final Map<Source, Unchecked> unchecked = new ConcurrentHashMap<>();
   private volatile boolean mayPass;
+
+  /** What the footer of a shard would tell. */
+  private record Unchecked(ShardSums sums, Stripes stripes) {}
 
   /**
    * @param damaged gets each source with a wrong checksum once, on any thread
@@ -31,6 +40,14 @@ final class SourceReads {
   SourceReads(Pieces pieces, Consumer<Source> damaged) {
     this.pieces = pieces;
     this.damaged = damaged;
+  }
+
+  /**
+   * Has a shard read without its footer and the checksums in it, and with zeros in place of its
+   * padding. The caller must verify what it builds from such cells.
+   */
+  void readUnchecked(Source shard, ShardSums sums, Stripes stripes) {
+    unchecked.put(shard, new Unchecked(sums, stripes));
   }
 
   /**
@@ -44,8 +61,7 @@ final class SourceReads {
         sources.stream().filter(one -> !isFailing(one)).findFirst().orElse(sources.getFirst());
     var others = sources.stream().filter(other -> !other.equals(source)).toList();
     var read =
-        pieces
-            .readChecked(source.node(), source.piece().text(), chunk)
+        readFrom(source, chunk)
             .thenApply(
                 bytes -> {
                   if (!length.test(bytes.length)) {
@@ -61,8 +77,29 @@ final class SourceReads {
                     : read(others, chunk, length));
   }
 
+  private CompletionStage<byte[]> readFrom(Source source, int chunk) {
+    var shard = unchecked.get(source);
+    if (shard == null) {
+      return pieces.readChecked(source.node(), source.piece().text(), chunk);
+    }
+    // The length of a truncated file no longer tells where its last cell ends.
+    long from = (long) chunk * BlobStore.CHUNK_BYTES;
+    var cell = new StoredRange(from, from + shard.stripes().cellBytes(chunk));
+    int padding = shard.stripes().paddingBytes(chunk, source.piece().number());
+    return pieces
+        .readRange(source.node(), source.piece().text(), cell)
+        .thenApply(
+            bytes -> {
+              Arrays.fill(bytes, bytes.length - padding, bytes.length, (byte) 0);
+              return bytes;
+            });
+  }
+
   /** The sums in a shard's footer; empty if they cannot be read. */
   CompletableFuture<Optional<ShardSums>> sums(Source shard) {
+    if (unchecked.get(shard) instanceof Unchecked(var sums, var _)) {
+      return CompletableFuture.completedFuture(Optional.of(sums));
+    }
     return noted(shard, pieces.sums(shard.node(), shard.piece().text()))
         .handle((sums, failed) -> Optional.ofNullable(sums));
   }

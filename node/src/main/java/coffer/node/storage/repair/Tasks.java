@@ -31,7 +31,7 @@ final class Tasks {
   private final Healing.Parts node;
   private final Holders holders;
   private final RepairCalls calls;
-  private final FooterlessShards footerless;
+  private final ShardRescue rescue;
 
   /**
    * The work on one blob.
@@ -77,11 +77,11 @@ final class Tasks {
     }
   }
 
-  Tasks(Healing.Parts node, Holders holders, RepairCalls calls, FooterlessShards footerless) {
+  Tasks(Healing.Parts node, Holders holders, RepairCalls calls, ShardRescue rescue) {
     this.node = node;
     this.holders = holders;
     this.calls = calls;
-    this.footerless = footerless;
+    this.rescue = rescue;
   }
 
   /** The tasks for a page of a comparison, those with the fewest spare pieces first. */
@@ -126,7 +126,7 @@ final class Tasks {
     var located = holders.locate(page, this::lacksSources);
     var lacking = new ArrayList<BlobPieces>();
     for (var found : located) {
-      lacking.add(found.blob().with(footerless.rescue(found)));
+      lacking.add(found.blob().with(rescue.attempt(found)));
     }
     return lacking.equals(page) ? located : holders.locate(lacking, this::lacksSources);
   }

@@ -298,6 +298,7 @@ final class LayoutRepairTest {
     var leaving = nodes.getFirst();
     var shard = damaged.shard("4+2", 0).text();
     leaving.disk.damaged.add(shard);
+    SampleBlob.falsify(leaving.disk, damaged.shard("4+2", 0));
     cluster.healing(leaving).copies().record(shard, new CopyVerdict.Damaged(0));
     remains.put(leaving.disk, remains.shard("2+1", 0));
 

@@ -9,10 +9,11 @@ import coffer.node.storage.rebuild.SampleBlob;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests of the repair of blobs that depend on a shard whose footer is damaged. */
-final class FooterlessShardsTest {
+/** Tests of the repair of blobs that depend on a shard whose footer or padding is damaged. */
+final class ShardRescueTest {
   private final RepairedCluster cluster = new RepairedCluster(1, 3);
   private SampleBlob blob;
 
@@ -20,7 +21,7 @@ final class FooterlessShardsTest {
   void storeTwoStripes() {
     cluster.nodes.forEach(node -> node.disk.drives = 2);
     cluster.layOut("012", "4+2", "001122");
-    blob = cluster.store(4 * BlobStore.CHUNK_BYTES + 1000, false);
+    blob = cluster.store(4 * BlobStore.CHUNK_BYTES + 100_000, false);
   }
 
   private MemoryLocalBlobs disk(int shard) {
@@ -50,6 +51,27 @@ final class FooterlessShardsTest {
     cluster.nodes.forEach(node -> assertEquals(0, cluster.healing(node).progress().lost()));
   }
 
+  /** The last stripe has data only in shards 0 and 1, and 1 ends with padding. */
+  @ParameterizedTest
+  @CsvSource({"1, 0, true", "1, 0, false", "4, 1, true", "4, 1, false"})
+  void damageThatStandsForPaddingLosesNothing(int shard, int lost, boolean withFooter) {
+    lose(lost);
+    lose(5);
+    var lastCell = disk(shard).blobs.get(id(shard)).getLast();
+    lastCell[lastCell.length - 1] ^= 1;
+    if (withFooter) {
+      disk(shard).damagedChunks.put(id(shard), 1);
+      cluster
+          .healing(cluster.nodes.get(shard / 2))
+          .copies()
+          .record(id(shard), new CopyVerdict.Damaged(1));
+    } else {
+      loseFooter(shard);
+    }
+    cluster.settle();
+    cluster.assertInPlace(blob);
+  }
+
   @Test
   void oneFooterRestoresAllOthers() {
     for (int shard = 1; shard < 6; shard++) {
@@ -60,7 +82,7 @@ final class FooterlessShardsTest {
   }
 
   @Test
-  void damagedCellsGetNoFooterAndAreReadOnce() {
+  void damagedCellsGetNoFooterAndAreNotReadAgain() {
     lose(0);
     lose(1);
     SampleBlob.falsify(disk(2), blob.shard("4+2", 2));
@@ -68,7 +90,9 @@ final class FooterlessShardsTest {
     cluster.settle();
     assertFalse(disk(2).blobs.containsKey(id(2)));
     assertEquals(1, cluster.healing(cluster.nodes.get(1)).progress().lost());
-    assertEquals(3, disk(2).footerlessReads.get(), "the first byte, and two cells");
+    int reads = disk(2).footerlessReads.get();
+    cluster.settle();
+    assertEquals(reads, disk(2).footerlessReads.get());
   }
 
   @Test

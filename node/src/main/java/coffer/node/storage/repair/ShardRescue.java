@@ -1,0 +1,101 @@
+package coffer.node.storage.repair;
+
+import coffer.kms.stage.Reason;
+import coffer.node.peer.placement.PieceId;
+import coffer.node.storage.BlobId;
+import coffer.node.storage.StoredRange;
+import coffer.node.storage.rebuild.Rebuilder;
+import coffer.node.storage.rebuild.Source;
+import coffer.node.storage.rebuild.Stock;
+import coffer.node.storage.rebuild.WrongRebuildException;
+import coffer.node.storage.repair.Holders.Located;
+import coffer.node.storage.replica.Pieces;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The last resort for a damaged shard of a blob that has none to spare. Damage to a file's footer
+ * or padding fails the checksums, but loses no data, so the shard is built again with the help of
+ * its own file ({@link Rebuilder#rescue}). Safe for use by several threads.
+ */
+final class ShardRescue {
+  private static final Logger LOG = LoggerFactory.getLogger(ShardRescue.class);
+  private static final StoredRange FIRST_BYTE = new StoredRange(0, 1);
+  private static final int REMEMBERED_MAX = 10_000;
+
+  private final Healing.Parts node;
+  private final Rebuilder rebuilder;
+  private final Outcomes outcomes;
+
+  /** The shards whose data has proved damaged too. They are not read again in each comparison. */
+  private final Set<PieceId> beyondRescue = ConcurrentHashMap.newKeySet();
+
+  ShardRescue(Healing.Parts node, Rebuilder rebuilder, Outcomes outcomes) {
+    this.node = node;
+    this.rebuilder = rebuilder;
+    this.outcomes = outcomes;
+  }
+
+  /** Returns the pieces of the blob that this node still lacks afterwards. Blocks. */
+  List<PieceId> attempt(Located found) throws InterruptedException {
+    var lacking = new ArrayList<PieceId>();
+    for (var piece : found.blob().pieces()) {
+      if (!(piece instanceof PieceId.Shard shard && rescue(shard, found.sources()))) {
+        lacking.add(piece);
+      }
+    }
+    return lacking;
+  }
+
+  private boolean rescue(PieceId.Shard shard, List<Source> sources) throws InterruptedException {
+    if (BlobId.parse(shard.text()).lane() != BlobId.Lane.FILE || beyondRescue.contains(shard)) {
+      return false;
+    }
+    var own = new Source(node.view().self(), shard, 0, 0);
+    var others = sources.stream().filter(source -> !source.slot().equals(own.slot())).toList();
+    var stock = Stock.of(others);
+    if (stock.has(shard) || stock.shards(shard.code()).isEmpty()) {
+      return false;
+    }
+    // The usual repair reads the sound cells of a shard that has its footer, but no cell of one
+    // that has lost it. Without a spare shard, any other bad cell would then lose the blob.
+    boolean hasFooter = others.size() < sources.size();
+    boolean needed =
+        hasFooter
+            ? !stock.readable() && node.copies().damaged().contains(shard.text())
+            : stock.spare() <= 0 && hasFile(shard);
+    return needed && isBuilt(shard, rebuilder.rescue(own, others));
+  }
+
+  private boolean hasFile(PieceId.Shard shard) {
+    return node.local()
+        .readRange(shard.text(), FIRST_BYTE)
+        .handle((_, failed) -> failed == null)
+        .toCompletableFuture()
+        .join();
+  }
+
+  private boolean isBuilt(PieceId.Shard shard, Rebuilder.Outcome outcome) {
+    return switch (outcome) {
+      case Rebuilder.Built(long bytes) -> {
+        LOG.info("rebuilt shard {} from its own damaged file", shard.text());
+        outcomes.built(shard, bytes);
+        yield true;
+      }
+      case Rebuilder.Failed(var cause, var _) -> {
+        LOG.debug("cannot rescue shard {}: {}", shard.text(), Reason.of(cause));
+        if (cause instanceof WrongRebuildException || Pieces.isGone(cause)) {
+          if (beyondRescue.size() >= REMEMBERED_MAX) {
+            beyondRescue.clear();
+          }
+          beyondRescue.add(shard);
+        }
+        yield false;
+      }
+    };
+  }
+}
