@@ -15,7 +15,9 @@
  *       needs no log of missed writes, and a restart loses nothing ({@code Comparisons}).
  *   <li>A piece is built from sources whose checksums hold. A shard, or a copy that was decoded, is
  *       stored only if it matches the sums that the shards record, and new parity only if it
- *       decodes to the data ({@link coffer.node.storage.rebuild.Rebuilder}).
+ *       decodes to the data ({@link coffer.node.storage.rebuild.Rebuilder}). As a last resort, this
+ *       node's own damaged shard is read unchecked; what is built from it must match those sums too
+ *       ({@code ShardRescue}).
  *   <li>A surplus piece is deleted only when the nodes that should hold the blob confirm their
  *       pieces ({@link coffer.node.storage.rebuild.Surplus}), and the layout and the drives have
  *       been unchanged for a while ({@code Deletions}).
