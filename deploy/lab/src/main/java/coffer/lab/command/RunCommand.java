@@ -8,6 +8,7 @@ import coffer.lab.proxy.AwsHosts;
 import coffer.lab.proxy.AwsProxy;
 import coffer.lab.report.Report;
 import coffer.lab.report.ReportPage;
+import coffer.lab.report.RunReport;
 import coffer.lab.scenario.ConsoleReport;
 import coffer.lab.scenario.Scenario;
 import coffer.lab.scenario.ScenarioLibrary;
@@ -179,8 +180,11 @@ final class RunCommand implements Callable<Integer> {
 
   private int run(Scenario scenario, Access lab) throws IOException, InterruptedException {
     System.err.printf("lab: %s; live report: %s/-/lab/%n", scenario.title(), lab.endpoint());
-    var report = report(new ScenarioRun(scenario, new LabClient(lab.endpoint()), System.err), lab);
-    write(report);
+    var client = new LabClient(lab.endpoint());
+    var report = report(new ScenarioRun(scenario, client, System.err), lab);
+    var lostAnswers = client.lostAnswers();
+    write(new RunReport(report, lostAnswers));
+    System.err.print(ConsoleReport.lostAnswers(lostAnswers));
     System.err.print(ConsoleReport.verdicts(report));
     System.err.println("lab: report written to " + page.toAbsolutePath());
     return report.expectations().stream().allMatch(Report.Verdict::held) ? 0 : BROKEN;
@@ -197,10 +201,10 @@ final class RunCommand implements Callable<Integer> {
     }
   }
 
-  private void write(Report report) throws IOException {
+  private void write(RunReport report) throws IOException {
     var name = page.toString();
     var json = (name.endsWith(".html") ? name.substring(0, name.length() - 5) : name) + ".json";
-    Files.writeString(page, ReportPage.html(report, false));
+    Files.writeString(page, ReportPage.html(report));
     Files.writeString(Path.of(json), ReportPage.json(report));
   }
 }

@@ -1,6 +1,7 @@
 package coffer.lab.control;
 
 import coffer.lab.fault.Injection;
+import coffer.lab.report.LostAnswers;
 import coffer.lab.report.Report;
 import coffer.lab.report.ReportPage;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -95,6 +96,11 @@ public final class LabClient {
   /** Reads all acknowledged objects, and compares them with what was written. */
   public CheckedObjects checkObjects() throws IOException {
     return JSON.readValue(send("POST", "objects", "", READING_ALL), CheckedObjects.class);
+  }
+
+  /** Returns the changes that were executed, but whose answer did not reach the application. */
+  public LostAnswers lostAnswers() throws IOException {
+    return JSON.readValue(send("GET", "lost-answers", ""), LostAnswers.class);
   }
 
   private String send(String method, String page, String body) throws IOException {

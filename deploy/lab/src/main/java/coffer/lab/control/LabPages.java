@@ -70,6 +70,7 @@ final class LabPages implements LocalPages {
             case "POST faults" ->
                 json(described(lab.inject(new FaultSyntax(lab.topology()).parse(request.body()))));
             case "DELETE faults" -> healed();
+            case "GET lost-answers" -> json(recorder.lostAnswers());
             case "POST objects" -> json(checkObjects());
             case "POST hold" -> done(hold::begin);
             case "GET hold" -> json(Map.of("reached", hold.reached()));

@@ -3,6 +3,7 @@ package coffer.lab.control;
 import coffer.lab.LocalLab;
 import coffer.lab.cluster.RootClient;
 import coffer.lab.fault.InjectedFault;
+import coffer.lab.gateway.Execution;
 import coffer.lab.gateway.RequestListener;
 import coffer.lab.gateway.RequestRecord;
 import coffer.lab.report.Recorder;
@@ -50,6 +51,11 @@ public final class LabRecord implements AutoCloseable {
     @Override
     public void completed(RequestRecord attempt) {
       recorder.completed(attempt);
+    }
+
+    @Override
+    public void completed(RequestRecord attempt, Execution execution) {
+      recorder.completed(attempt, execution);
     }
   }
 

@@ -3,7 +3,9 @@ package coffer.lab.gateway;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.SequencedSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,6 +31,9 @@ final class Attempts {
           return size() > REMEMBERED;
         }
       };
+
+  /** The latest requests of which an attempt has made its change, or may have. */
+  private final SequencedSet<String> executed = new LinkedHashSet<>();
 
   private long given;
 
@@ -58,9 +63,28 @@ final class Attempts {
     }
   }
 
+  /**
+   * Returns the execution of an attempt in view of the earlier attempts of its request.
+   *
+   * @param own what the attempt itself has changed
+   */
+  synchronized Execution execution(RequestRecord attempt, Execution own) {
+    if (own == Execution.NONE) {
+      return attempt.refused() && executed.contains(attempt.invocation())
+          ? Execution.RETRY_REFUSED
+          : own;
+    }
+    executed.add(attempt.invocation());
+    if (executed.size() > REMEMBERED) {
+      executed.removeFirst();
+    }
+    return own;
+  }
+
   /** Takes no later request for the retry of an earlier one. */
   synchronized void forget() {
     failed.clear();
+    executed.clear();
   }
 
   private static String identity(MessageHead request) {

@@ -139,6 +139,13 @@ final class Exchange {
     forwarding.ifPresent(Forwarding::endIfClientLeft);
   }
 
+  /** Returns what this attempt has changed, without regard to earlier ones. */
+  Execution execution() {
+    boolean changes =
+        List.of("PUT", "POST", "DELETE").contains(request.word(0)) && !call.bucket().isEmpty();
+    return changes ? outcome.execution() : Execution.NONE;
+  }
+
   RequestRecord completed(Attempts.Attempt attempt) {
     return new RequestRecord(
         begin,

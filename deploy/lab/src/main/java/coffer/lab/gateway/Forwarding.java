@@ -94,9 +94,14 @@ final class Forwarding {
 
   private boolean download(Upload sending) throws IOException {
     var response = response();
+    outcome.statusOfNode = response.status();
     if (interference.decidesBy(Effect.ResetBeforeAnswer.class)) {
       interference.touched();
-      return reset();
+      outcome.error = RequestRecord.RESET;
+      // The gateway closes the connection after it has recorded the attempt, so no retry overtakes
+      // it.
+      client.resetOnClose();
+      return false;
     }
     var framing = Framing.ofResponse(response, request.word(0));
     outcome.status = response.status();

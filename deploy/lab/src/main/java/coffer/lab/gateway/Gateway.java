@@ -154,10 +154,11 @@ public final class Gateway implements AutoCloseable {
     } finally {
       current.remove(exchange);
       var completed = exchange.completed(attempt);
-      if (completed.failed()) {
+      var execution = traffic.attempts().execution(completed, exchange.execution());
+      if (execution.failed(completed)) {
         traffic.attempts().failed(request, attempt, completed.end());
       }
-      listener.completed(completed);
+      listener.completed(completed, execution);
     }
   }
 

@@ -19,4 +19,9 @@ public interface RequestListener {
 
   /** Called once for each request that has begun. */
   void completed(RequestRecord attempt);
+
+  /** The gateway calls this form, for receivers that want to know what the node has done. */
+  default void completed(RequestRecord attempt, Execution execution) {
+    completed(attempt);
+  }
 }

@@ -111,6 +111,17 @@ public record RequestRecord(
     return error.equals(ServiceError.CONFLICT.code()) && !faults.isEmpty();
   }
 
+  /**
+   * Whether the client was told that the state of the bucket or object does not allow the request.
+   * That is what a retry meets when the first attempt has changed that state.
+   */
+  public boolean refused() {
+    return switch (status) {
+      case 404, 409, 412 -> !error.equals(RESET) && !error.equals(CLIENT_CLOSED) && !conflicted();
+      default -> error.equals("InvalidWriteOffset");
+    };
+  }
+
   /** Whether S3 did what was asked. */
   public boolean succeeded() {
     return status < 400 && !failed();

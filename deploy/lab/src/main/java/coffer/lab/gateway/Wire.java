@@ -120,12 +120,17 @@ final class Wire implements AutoCloseable {
 
   /** Closes the connection so that the peer sees "connection reset". */
   void reset() {
+    resetOnClose();
+    close();
+  }
+
+  /** Makes the peer see "connection reset" when the connection is closed. */
+  void resetOnClose() {
     try {
       channel.setOption(StandardSocketOptions.SO_LINGER, 0);
     } catch (IOException closed) {
       // Already closed.
     }
-    close();
   }
 
   @Override

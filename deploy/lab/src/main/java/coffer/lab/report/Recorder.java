@@ -2,6 +2,7 @@ package coffer.lab.report;
 
 import coffer.lab.cluster.RootClient;
 import coffer.lab.fault.InjectedFault;
+import coffer.lab.gateway.Execution;
 import coffer.lab.gateway.RequestListener;
 import coffer.lab.gateway.RequestRecord;
 import java.io.IOException;
@@ -36,9 +37,14 @@ public final class Recorder implements RequestListener, AutoCloseable {
 
   @Override
   public void completed(RequestRecord attempt) {
+    completed(attempt, Execution.NONE);
+  }
+
+  @Override
+  public void completed(RequestRecord attempt, Execution execution) {
     try {
       if (!attempt.client().startsWith(RootClient.USER_AGENT)) {
-        add(attempt);
+        add(attempt, execution);
       }
     } finally {
       // Whoever sees no request in progress finds them all in the report.
@@ -51,8 +57,8 @@ public final class Recorder implements RequestListener, AutoCloseable {
     contacts.changed(fault);
   }
 
-  private void add(RequestRecord attempt) {
-    recording.add(attempt);
+  private void add(RequestRecord attempt, Execution execution) {
+    recording.add(attempt, execution);
     contacts.add(attempt);
     try {
       log.write(attempt);
@@ -71,6 +77,11 @@ public final class Recorder implements RequestListener, AutoCloseable {
   /** The objects written since the begin of the figures. */
   public WrittenObjects written() {
     return recording.written();
+  }
+
+  /** Returns the changes since the begin of the figures whose answer did not reach the client. */
+  public LostAnswers lostAnswers() {
+    return recording.lostAnswers();
   }
 
   /**

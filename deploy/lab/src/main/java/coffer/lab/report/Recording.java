@@ -1,5 +1,6 @@
 package coffer.lab.report;
 
+import coffer.lab.gateway.Execution;
 import coffer.lab.gateway.RequestRecord;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,6 +27,7 @@ final class Recording {
   private final RequestWays ways = new RequestWays();
   private final WritePauses pauses = new WritePauses();
   private final WrittenObjects written = new WrittenObjects();
+  private final RequestHistory history = new RequestHistory();
   private final Map<String, LatencyHistogram> requests = new TreeMap<>();
   private final Map<Place, LatencyHistogram> attempts = new TreeMap<>();
   private Instant last;
@@ -40,20 +42,22 @@ final class Recording {
     this.last = began;
   }
 
-  synchronized void add(RequestRecord attempt) {
+  synchronized void add(RequestRecord attempt, Execution execution) {
+    boolean failed = execution.failed(attempt);
     attemptCount++;
     retries += attempt.attempt() > 1 ? 1 : 0;
     sent += attempt.sent();
     received += attempt.received();
     last = attempt.end().isAfter(last) ? attempt.end() : last;
     var operation = attempt.call().operation();
-    timeline.add(Duration.between(began, attempt.end()), attempt);
-    pauses.add(attempt);
+    timeline.add(Duration.between(began, attempt.end()), attempt, failed);
+    pauses.add(attempt, failed);
+    history.add(attempt, execution);
     written.add(attempt);
     attempts
         .computeIfAbsent(new Place(operation, attempt.zone()), any -> new LatencyHistogram())
         .add(attempt.latency());
-    ways.add(attempt)
+    ways.add(attempt, failed)
         .ifPresent(
             waited -> {
               requests.computeIfAbsent(ALL, any -> new LatencyHistogram()).add(waited);
@@ -63,6 +67,10 @@ final class Recording {
 
   Instant began() {
     return began;
+  }
+
+  LostAnswers lostAnswers() {
+    return history.lostAnswers();
   }
 
   WrittenObjects written() {

@@ -29,7 +29,7 @@ final class RequestWays {
   private long recovered;
 
   /** Returns the time from the first attempt on if the request has succeeded. */
-  Optional<Duration> add(RequestRecord attempt) {
+  Optional<Duration> add(RequestRecord attempt, boolean failed) {
     var way = new ArrayList<>(resume(attempt.invocation()));
     if (attempt.call().mayConflict()) {
       way.addAll(resume(conflictOn(attempt)));
@@ -40,7 +40,7 @@ final class RequestWays {
     while (way.size() > ATTEMPTS_KEPT_MAX) {
       way.remove(1);
     }
-    if (attempt.failed()) {
+    if (failed) {
       failedByOperation.merge(attempt.call().operation(), 1L, Long::sum);
       open.put(attempt.conflicted() ? conflictOn(attempt) : attempt.invocation(), way);
       if (open.size() > OPEN_MAX) {

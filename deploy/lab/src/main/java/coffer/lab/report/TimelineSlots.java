@@ -27,7 +27,7 @@ final class TimelineSlots {
   /**
    * @param at since the begin of the report
    */
-  void add(Duration at, RequestRecord attempt) {
+  void add(Duration at, RequestRecord attempt, boolean failed) {
     long millis = Math.max(0, at.toMillis());
     while (millis / stepMillis >= SLOTS) {
       widen();
@@ -36,16 +36,16 @@ final class TimelineSlots {
     if (attempt.succeeded()) {
       (attempt.attempt() > 1 ? retried : succeeded)[slot]++;
     } else {
-      addError(attempt, slot);
+      addError(attempt, failed, slot);
     }
     slowest[slot] = Math.max(slowest[slot], attempt.latency().toNanos() / 1e6);
   }
 
-  private void addError(RequestRecord attempt, int slot) {
+  private void addError(RequestRecord attempt, boolean failed, int slot) {
     var code = attempt.error();
     var known = errors.containsKey(code) || errors.size() < ERRORS_MAX ? code : OTHER_ERRORS;
     errors.computeIfAbsent(known, any -> new int[SLOTS])[slot]++;
-    if (attempt.failed()) {
+    if (failed) {
       failures.add(known);
     }
   }

@@ -15,13 +15,13 @@ final class WritePauses {
   private Duration longest = Duration.ZERO;
   private long succeeded;
 
-  void add(RequestRecord attempt) {
+  void add(RequestRecord attempt, boolean failed) {
     boolean beginsUpload = attempt.call().operation().equals("CreateMultipartUpload");
-    if (!attempt.call().isWrite() && !(beginsUpload && attempt.failed())) {
+    if (!attempt.call().isWrite() && !(beginsUpload && failed)) {
       return;
     }
     var begin = tried.filter(attempt.begin()::isAfter).orElse(attempt.begin());
-    if (attempt.failed()) {
+    if (failed) {
       tried = Optional.of(begin);
       return;
     }

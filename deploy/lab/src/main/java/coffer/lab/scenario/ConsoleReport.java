@@ -1,11 +1,14 @@
 package coffer.lab.scenario;
 
+import coffer.lab.report.LostAnswers;
 import coffer.lab.report.Report;
 import java.util.regex.Pattern;
 
 /** The report in a few lines of text. */
 public final class ConsoleReport {
   private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Cf}]");
+
+  private static final int LOST_ANSWERS_MAX = 20;
 
   private ConsoleReport() {}
 
@@ -38,6 +41,18 @@ public final class ConsoleReport {
           .append(": ")
           .append(printable(verdict.found()))
           .append('\n');
+    }
+    return text.toString();
+  }
+
+  /** Returns the lost answers whose retry was refused or that did harm, a line each. */
+  public static String lostAnswers(LostAnswers answers) {
+    var text = new StringBuilder();
+    answers.named().stream()
+        .limit(LOST_ANSWERS_MAX)
+        .forEach(one -> text.append("lab: ").append(printable(one.text())).append('\n'));
+    if (answers.named().size() > LOST_ANSWERS_MAX) {
+      text.append("lab: the report names more lost answers\n");
     }
     return text.toString();
   }

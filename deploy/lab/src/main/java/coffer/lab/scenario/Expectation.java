@@ -3,6 +3,7 @@ package coffer.lab.scenario;
 import coffer.lab.fault.Operations;
 import coffer.lab.fault.Suggestion;
 import coffer.lab.fault.TimeText;
+import coffer.lab.report.LostAnswers;
 import coffer.lab.report.Report;
 import coffer.lab.report.Report.Verdict;
 import java.time.Duration;
@@ -20,6 +21,7 @@ public sealed interface Expectation {
           "p99 below 800 ms",
           "p99 of GetObject below 800 ms",
           "writes go on within 3 s",
+          NoWriteTwice.TEXT,
           "no object lost");
 
   /** Returns the text that {@link #parse} reads. */
@@ -29,6 +31,11 @@ public sealed interface Expectation {
    * @param lost objects that were acknowledged and are missing
    */
   Verdict check(Report report, List<String> lost);
+
+  /** Like {@link #check(Report, List)}, for a run whose lost answers are known. */
+  default Verdict check(Report report, List<String> lost, LostAnswers answers) {
+    return check(report, lost);
+  }
 
   /** No request was given up by its client. */
   record NoFailure() implements Expectation {
@@ -112,6 +119,38 @@ public sealed interface Expectation {
     }
   }
 
+  /** The application does not repeat a change that was executed, but whose answer was lost. */
+  record NoWriteTwice() implements Expectation {
+    private static final String TEXT = "no write is applied twice";
+
+    @Override
+    public String text() {
+      return TEXT;
+    }
+
+    @Override
+    public Verdict check(Report report, List<String> lost) {
+      return check(report, lost, LostAnswers.NONE);
+    }
+
+    @Override
+    public Verdict check(Report report, List<String> lost, LostAnswers answers) {
+      if (answers.count() == 0) {
+        return new Verdict(
+            TEXT, false, "not tested: no write lost its answer; inject reset-before-answer");
+      }
+      var ofAll = " of " + answers.count() + " writes with a lost answer";
+      if (answers.twice() == 0 && answers.unclear() == 0) {
+        return new Verdict(TEXT, true, "0" + ofAll + " applied twice");
+      }
+      var found =
+          answers.twice() > 0
+              ? answers.twice() + ofAll + " applied twice"
+              : "not tested: the requests leave it open for " + answers.unclear() + ofAll;
+      return new Verdict(TEXT, false, found + ", such as " + answers.named().getFirst().text());
+    }
+  }
+
   /** Each acknowledged object can be read after the faults, and is what was written. */
   record NoObjectLost() implements Expectation {
     @Override
@@ -140,6 +179,9 @@ public sealed interface Expectation {
     }
     if (text.equals(FORMS.getLast())) {
       return new NoObjectLost();
+    }
+    if (text.equals(NoWriteTwice.TEXT)) {
+      return new NoWriteTwice();
     }
     var latency = match("p(50|90|99)(?: of (\\w+))? below (.+)", text);
     if (latency.isPresent()) {

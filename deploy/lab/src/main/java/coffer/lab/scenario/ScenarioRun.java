@@ -6,6 +6,7 @@ import coffer.lab.control.CheckedObjects;
 import coffer.lab.control.LabClient;
 import coffer.lab.proxy.AwsHosts;
 import coffer.lab.proxy.AwsProxy;
+import coffer.lab.report.LostAnswers;
 import coffer.lab.report.Report;
 import coffer.lab.report.Report.Verdict;
 import java.io.IOException;
@@ -180,7 +181,11 @@ public final class ScenarioRun {
     if (exitCode != 0 && objects.checked() == 0 && expectations.removeIf(noObjectLost::equals)) {
       console.println("lab: the command failed and left no object that could be lost");
     }
-    var judge = new Verdicts(report, objects);
+    var answers =
+        expectations.contains(new Expectation.NoWriteTwice())
+            ? lab.lostAnswers()
+            : LostAnswers.NONE;
+    var judge = new Verdicts(report, objects, answers);
     var verdicts = new ArrayList<Verdict>();
     verdicts.add(judge.onCommand(exitCode, expectations));
     judge.onSilence(proxied).ifPresent(verdicts::add);

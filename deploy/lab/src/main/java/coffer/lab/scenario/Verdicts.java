@@ -1,6 +1,7 @@
 package coffer.lab.scenario;
 
 import coffer.lab.control.CheckedObjects;
+import coffer.lab.report.LostAnswers;
 import coffer.lab.report.Report;
 import coffer.lab.report.Report.Verdict;
 import java.util.ArrayList;
@@ -12,7 +13,7 @@ import java.util.function.ToLongFunction;
  * The verdicts on a run. What the run has not put to the test counts as broken: an application that
  * uses another S3, or a misspelt bucket, would otherwise pass every scenario.
  */
-record Verdicts(Report report, CheckedObjects objects) {
+record Verdicts(Report report, CheckedObjects objects, LostAnswers answers) {
 
   /** Names the failed requests of a failed command, unless an expectation does. */
   Verdict onCommand(int exitCode, List<Expectation> expectations) {
@@ -48,7 +49,7 @@ record Verdicts(Report report, CheckedObjects objects) {
   }
 
   Verdict on(Expectation expectation) {
-    var verdict = expectation.check(report, objects.missing());
+    var verdict = expectation.check(report, objects.missing(), answers);
     if (!verdict.held()) {
       return verdict;
     }
@@ -68,6 +69,7 @@ record Verdicts(Report report, CheckedObjects objects) {
       case Expectation.WritesGoOn _ ->
           reason(report.writes().succeeded() == 0, "no write succeeded")
               .or(() -> noneInFaults("write", Report.Contact::writes));
+      case Expectation.NoWriteTwice _ -> Optional.empty();
       case Expectation.NoObjectLost _ ->
           // An application may clean up after itself.
           reason(

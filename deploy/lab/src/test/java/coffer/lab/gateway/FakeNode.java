@@ -32,6 +32,11 @@ final class FakeNode implements AutoCloseable {
                   + call.getRequestHeaders().getFirst("X-Forwarded-Proto");
           var sent = new ByteArrayOutputStream();
           call.getRequestBody().transferTo(sent);
+          if (call.getRequestHeaders().containsKey("If-None-Match") && body.length > 0) {
+            call.sendResponseHeaders(412, -1);
+            call.close();
+            return;
+          }
           boolean read = call.getRequestMethod().equals("GET");
           if (call.getRequestMethod().equals("PUT")) {
             body = sent.toByteArray();

@@ -32,6 +32,7 @@ final class GatewayTest {
 
   private final Traffic traffic = new Traffic(7);
   private final BlockingQueue<RequestRecord> records = new LinkedBlockingQueue<>();
+  private final BlockingQueue<Execution> executions = new LinkedBlockingQueue<>();
   private final HttpClient client =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private FakeNode one;
@@ -48,7 +49,18 @@ final class GatewayTest {
             zones,
             0,
             traffic,
-            records::add,
+            new RequestListener() {
+              @Override
+              public void completed(RequestRecord attempt) {
+                records.add(attempt);
+              }
+
+              @Override
+              public void completed(RequestRecord attempt, Execution execution) {
+                executions.add(execution);
+                completed(attempt);
+              }
+            },
             request -> Optional.of(new LocalPages.Response(200, "text/plain", request.path())));
   }
 
@@ -198,6 +210,26 @@ final class GatewayTest {
           "data",
           new String(one.body().length > 0 ? one.body() : two.body(), StandardCharsets.UTF_8));
     }
+  }
+
+  @Test
+  void onlyTheRetryOfAnExecutedWriteIsRefusedForThatReason() throws Exception {
+    var create =
+        request(gateway.endpoint("zone1-az1"), "/b/k")
+            .header("If-None-Match", "*")
+            .PUT(BodyPublishers.ofString("data"));
+    var winner = create.copy().header("amz-sdk-invocation-id", "winner");
+    var loser = create.copy().header("amz-sdk-invocation-id", "loser");
+    try (var _ = traffic.apply("reset", all(new Effect.ResetBeforeAnswer()))) {
+      assertThrows(IOException.class, () -> send(winner));
+      assertEquals(Execution.EXECUTED, executions.poll());
+      assertThrows(IOException.class, () -> send(loser));
+      assertEquals(Execution.NONE, executions.poll());
+    }
+    assertEquals(412, send(winner).statusCode());
+    assertEquals(Execution.RETRY_REFUSED, executions.poll(30, TimeUnit.SECONDS));
+    assertEquals(412, send(loser).statusCode());
+    assertEquals(Execution.NONE, executions.poll(30, TimeUnit.SECONDS));
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.lab.gateway.Execution;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -19,9 +20,9 @@ final class RecordingTest {
 
   @Test
   void retriesAreToldApartFromNewRequests() {
-    recording.add(request("GetObject", "a", 1, 0, 10, 503, FAULT));
-    recording.add(request("GetObject", "a", 2, 100, 10, 200, ""));
-    recording.add(request("GetObject", "b", 1, 0, 10, 200, ""));
+    recording.add(request("GetObject", "a", 1, 0, 10, 503, FAULT), Execution.NONE);
+    recording.add(request("GetObject", "a", 2, 100, 10, 200, ""), Execution.NONE);
+    recording.add(request("GetObject", "b", 1, 0, 10, 200, ""), Execution.NONE);
     var report = report(1000);
     assertEquals(new Report.Totals(2, 3, 1, 0, 1, 0, 0), report.totals());
     assertEquals(1, sum(report.timeline().succeeded()));
@@ -41,9 +42,10 @@ final class RecordingTest {
   @Test
   void requestsWithoutASuccessfulAttemptFailedForGood() {
     for (int attempt = 1; attempt <= 3; attempt++) {
-      recording.add(request("PutObject", "a", attempt, attempt * 100L, 10, 0, FAULT));
+      recording.add(
+          request("PutObject", "a", attempt, attempt * 100L, 10, 0, FAULT), Execution.NONE);
     }
-    recording.add(request("GetObject", "missing", 1, 0, 10, 404, ""));
+    recording.add(request("GetObject", "missing", 1, 0, 10, 404, ""), Execution.NONE);
     var report = report(1000);
     assertEquals(1, report.totals().failed());
     assertEquals(3, report.failed().getFirst().attempts().size());
@@ -52,7 +54,7 @@ final class RecordingTest {
   @Test
   void percentilesAreAtMostASixteenthOff() {
     for (int i = 1; i <= 1000; i++) {
-      recording.add(request("GetObject", "k" + i, 1, 0, i, 200, ""));
+      recording.add(request("GetObject", "k" + i, 1, 0, i, 200, ""), Execution.NONE);
     }
     var all = report(1000).latency().getFirst();
     assertEquals(500, all.p50(), 500 / 16.0);
@@ -63,7 +65,8 @@ final class RecordingTest {
   @Test
   void longRecordingsKeepTheirSize() {
     for (int minute = 0; minute < 600; minute++) {
-      recording.add(request("GetObject", "k" + minute, 1, minute * 60_000L, 1, 200, ""));
+      recording.add(
+          request("GetObject", "k" + minute, 1, minute * 60_000L, 1, 200, ""), Execution.NONE);
     }
     var timeline = report(36_000_000).timeline();
     assertEquals(600, sum(timeline.succeeded()));
@@ -72,23 +75,23 @@ final class RecordingTest {
 
   @Test
   void aPauseOfWritesIsCountedWhileTheApplicationTries() {
-    recording.add(request("PutObject", "a", 1, 0, 10, 200, ""));
-    recording.add(request("PutObject", "b", 1, 60_000, 10, 200, ""));
+    recording.add(request("PutObject", "a", 1, 0, 10, 200, ""), Execution.NONE);
+    recording.add(request("PutObject", "b", 1, 60_000, 10, 200, ""), Execution.NONE);
     assertEquals(0.01, report(100_000).writePause());
-    recording.add(request("PutObject", "c", 1, 70_000, 500, 0, ""));
-    recording.add(request("PutObject", "c", 2, 73_000, 500, 200, ""));
+    recording.add(request("PutObject", "c", 1, 70_000, 500, 0, ""), Execution.NONE);
+    recording.add(request("PutObject", "c", 2, 73_000, 500, 200, ""), Execution.NONE);
     assertEquals(3.5, report(100_000).writePause());
-    recording.add(request("PutObject", "d", 1, 80_000, 500, 0, ""));
+    recording.add(request("PutObject", "d", 1, 80_000, 500, 0, ""), Execution.NONE);
     assertEquals(20, report(100_000).writePause());
   }
 
   @Test
   void objectsThatMustBeThereAreRemembered() {
-    recording.add(request("PutObject", "kept", 1, 0, 10, 200, ""));
-    recording.add(request("PutObject", "refused", 1, 0, 10, 403, ""));
-    recording.add(request("PutObject", "lost answer", 1, 0, 10, 0, ""));
-    recording.add(request("PutObject", "deleted", 1, 0, 10, 200, ""));
-    recording.add(request("DeleteObject", "deleted", 1, 20, 10, 204, ""));
+    recording.add(request("PutObject", "kept", 1, 0, 10, 200, ""), Execution.NONE);
+    recording.add(request("PutObject", "refused", 1, 0, 10, 403, ""), Execution.NONE);
+    recording.add(request("PutObject", "lost answer", 1, 0, 10, 0, ""), Execution.NONE);
+    recording.add(request("PutObject", "deleted", 1, 0, 10, 200, ""), Execution.NONE);
+    recording.add(request("DeleteObject", "deleted", 1, 20, 10, 204, ""), Execution.NONE);
     var found = new java.util.ArrayList<String>();
     recording.written().forEach((name, state) -> found.add(name.key()));
     assertEquals(List.of("kept"), found);
@@ -96,19 +99,19 @@ final class RecordingTest {
 
   @Test
   void eitherOfTwoWritesAtTheSameTimeMayRemain() {
-    recording.add(request("PutObject", "a", 1, 0, 100, 200, ""));
-    recording.add(request("PutObject", "a", 1, 50, 100, 0, ""));
+    recording.add(request("PutObject", "a", 1, 0, 100, 200, ""), Execution.NONE);
+    recording.add(request("PutObject", "a", 1, 50, 100, 0, ""), Execution.NONE);
     recording.written().forEach((name, state) -> assertTrue(state.allows("another")));
-    recording.add(request("PutObject", "a", 1, 500, 100, 200, ""));
+    recording.add(request("PutObject", "a", 1, 500, 100, 200, ""), Execution.NONE);
     recording.written().forEach((name, state) -> assertFalse(state.allows("another")));
   }
 
   @Test
   void aRetryThatOverlapsItsFirstAttemptMustBeThere() {
-    recording.add(request("PutObject", "retried", 1, 0, 500, 0, ""));
-    recording.add(request("PutObject", "retried", 2, 400, 200, 200, ""));
-    recording.add(request("DeleteObject", "raced", 1, 0, 500, 204, ""));
-    recording.add(request("PutObject", "raced", 1, 400, 200, 200, ""));
+    recording.add(request("PutObject", "retried", 1, 0, 500, 0, ""), Execution.NONE);
+    recording.add(request("PutObject", "retried", 2, 400, 200, 200, ""), Execution.NONE);
+    recording.add(request("DeleteObject", "raced", 1, 0, 500, 204, ""), Execution.NONE);
+    recording.add(request("PutObject", "raced", 1, 400, 200, 200, ""), Execution.NONE);
     var found = new java.util.ArrayList<String>();
     recording.written().forEach((name, state) -> found.add(name.key()));
     assertEquals(List.of("retried"), found);
@@ -117,7 +120,7 @@ final class RecordingTest {
   @Test
   void namesStayTextInThePage() throws IOException {
     var name = "</script><script>alert(1)</script>";
-    recording.add(request("GetObject", name, 1, 0, 10, 503, FAULT));
+    recording.add(request("GetObject", name, 1, 0, 10, 503, FAULT), Execution.NONE);
     var report = report(1000);
     var page = ReportPage.html(report, false);
     assertFalse(page.contains(name));

@@ -3,6 +3,7 @@ package coffer.lab.report;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import coffer.lab.gateway.Execution;
 import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Playwright;
 import java.io.IOException;
@@ -26,7 +27,8 @@ final class ReportPageIT {
     assumeTrue(System.getenv("CI") != null || Files.exists(CHROMIUM), "no chromium is installed");
     var recording = new Recording("Phone", SampleRequests.BEGIN);
     for (int i = 0; i < 800; i++) {
-      recording.add(SampleRequests.request("CreateBucket", "k" + i, 1, 0, 10_146, 200, ""));
+      recording.add(
+          SampleRequests.request("CreateBucket", "k" + i, 1, 0, 10_146, 200, ""), Execution.NONE);
     }
     var report = recording.report(List.of(), 0, SampleRequests.BEGIN.plusSeconds(15));
     var file = Files.writeString(folder.resolve("report.html"), ReportPage.html(report, false));

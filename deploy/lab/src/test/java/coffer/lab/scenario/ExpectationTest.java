@@ -2,7 +2,10 @@ package coffer.lab.scenario;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.lab.report.LostAnswer;
+import coffer.lab.report.LostAnswers;
 import coffer.lab.report.Report;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +52,21 @@ final class ExpectationTest {
     var verdict = Expectation.parse(expectation).check(REPORT, List.of("b/k"));
     assertEquals(held, verdict.held());
     assertEquals(found, verdict.found());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0, 0, true, 0 of 3 writes with a lost answer applied twice",
+    "1, 1, false, '1 of 3 writes with a lost answer applied twice, such as PutObject b/k:"
+        + " executed'",
+    "0, 2, false, not tested: the requests leave it open for 2 of 3"
+  })
+  void doubledAndUnclearWritesBreakTheRun(int twice, int unclear, boolean held, String found) {
+    var one = new LostAnswer("PutObject", "b", "k", "", "went on", LostAnswer.Applied.TWICE);
+    var answers = new LostAnswers(3, 0, twice, unclear, List.of(one));
+    var verdict = Expectation.parse("no write is applied twice").check(REPORT, List.of(), answers);
+    assertEquals(held, verdict.held());
+    assertTrue(verdict.found().startsWith(found), verdict::found);
   }
 
   @Test

@@ -35,6 +35,7 @@ final class VerdictsTest {
   private static final String FAST = "p99 below 800 ms";
   private static final String WRITES = "writes go on within 1h";
   private static final String NO_LOSS = "no object lost";
+  private static final String NOT_TWICE = "no write is applied twice";
   private static final String ZONE_DOWN = "zone-down zone1-az1";
 
   private final List<InjectedFault> faults = new ArrayList<>();
@@ -65,10 +66,17 @@ final class VerdictsTest {
     objects = new CheckedObjects(3, 2, 1, List.of());
     assertEquals(List.of(), verdicts().onFaults());
     Expectation.FORMS.stream()
-        .filter(form -> !form.contains("GetObject"))
+        .filter(form -> !form.contains("GetObject") && !form.equals(NOT_TWICE))
         .forEach(form -> assertTrue(on(form).held(), form));
     assertEquals(
         "3 read, 2 compared by content, 1 by ETag; 1 more were not tracked", on(NO_LOSS).found());
+  }
+
+  @Test
+  void writesThatKeptTheirAnswersShowNothingAboutDoubledWrites() {
+    inject(ZONE_DOWN);
+    request(15, "PutObject", 200, "");
+    assertBroken(NOT_TWICE, "not tested: no write lost its answer; inject reset-before-answer");
   }
 
   @Test
@@ -305,7 +313,7 @@ final class VerdictsTest {
   }
 
   private Verdicts verdicts() {
-    return new Verdicts(report(), objects);
+    return new Verdicts(report(), objects, recorder.lostAnswers());
   }
 
   private Verdict on(String expectation) {

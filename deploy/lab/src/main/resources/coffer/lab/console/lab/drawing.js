@@ -7,6 +7,7 @@
  * @typedef {{at: number, latency: number, zone: string, outcome: string, failed: boolean, faults: string[]}} Step
  * @typedef {{operation: string, bucket: string, key: string, client: string, attempts: Step[]}} Way
  * @typedef {{step: number, succeeded: number[], retried: number[], errors: Record<string, number[]>, slowest: number[], answers: string[]}} Timeline
+ * @typedef {{operation: string, bucket: string, key: string, refusal: string, next: string, applied: 'ONCE' | 'TWICE' | 'UNCLEAR'}} LostAnswer
  * @typedef {object} Report
  * @property {string} title
  * @property {string} began
@@ -20,6 +21,7 @@
  * @property {Way[]} failed
  * @property {Way[]} recovered
  * @property {{expectation: string, held: boolean, found: string}[]} expectations
+ * @property {{count: number, named: LostAnswer[]}} [lostAnswers] only in the report of `lab run`
  */
 
 const LANE = 22;
@@ -70,6 +72,7 @@ export function draw(place, report) {
   place.replaceChildren(
     tiles(report),
     ...expectations(report.expectations),
+    ...lostAnswers(report.lostAnswers),
     node('h2', {}, 'Faults and requests'),
     ...chart(report, width),
     node('h2', {}, 'Latency ', node('small', {}, 'in ms, including retries; indented rows show single attempts by zone')),
@@ -106,6 +109,28 @@ function expectations(list) {
     ),
   );
   return verdicts.length > 0 ? [node('h2', {}, 'Expectations'), node('ul', {}, ...verdicts)] : [];
+}
+
+/** @param {Report['lostAnswers']} answers */
+function lostAnswers(answers) {
+  if (!answers?.named.length) {
+    return [];
+  }
+  const rows = answers.named.map(({operation, bucket, key, refusal, next, applied}) =>
+    node(
+      'li',
+      {class: applied === 'ONCE' ? 'verdict' : 'verdict bad'},
+      node('b', {}, applied.toLowerCase()),
+      node(
+        'span',
+        {},
+        `${operation} ${key ? `${bucket}/${key}` : bucket} `,
+        node('small', {}, `${refusal ? `retry refused (${refusal}); ` : ''}the program ${next}`),
+      ),
+    ),
+  );
+  const shown = `${rows.length} of ${count(answers.count)}, with how often each was applied`;
+  return [node('h2', {}, 'Executed, answer lost ', node('small', {}, shown)), node('ul', {}, ...rows)];
 }
 
 /** Places the faults in lanes. A name may be longer than its bar, and moves to the left at the end of the line. */

@@ -1,0 +1,6 @@
+package coffer.lab.report;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+
+/** The report of {@code coffer lab run}. In JSON, it is a {@link Report} with further fields. */
+public record RunReport(@JsonUnwrapped Report report, LostAnswers lostAnswers) {}
