@@ -202,12 +202,13 @@ start_jvm() {
 }
 
 # start_lab ARGUMENT...: becomes the JVM of "coffer lab". Nodes never have its classes.
+# It leaves CLASSPATH and the umask as they are, because the command of "lab run" inherits them.
 start_lab() {
-  umask 077
-  CLASSPATH=$(echo "$lab_files"/lab-*.jar):$(class_path)
-  export CLASSPATH
+  local classes
+  classes=$(echo "$lab_files"/lab-*.jar):$(class_path)
   # The proxy's TLS needs the AES instructions, which only the last tier of the compiler uses.
   local tier=1
   [[ " $* " != *" --proxy "* ]] || tier=4
-  exec "$java_home/bin/java" -Xmx128m -XX:+UseSerialGC "-XX:TieredStopAtLevel=$tier" "-Dcoffer.installation=$root" coffer.lab.command.Main "$@"
+  exec "$java_home/bin/java" -Xmx128m -XX:+UseSerialGC "-XX:TieredStopAtLevel=$tier" "-Dcoffer.installation=$root" \
+    -cp "$classes" coffer.lab.command.Main "$@"
 }

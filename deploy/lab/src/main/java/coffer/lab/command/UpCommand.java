@@ -114,7 +114,8 @@ final class UpCommand implements Callable<Integer> {
   }
 
   private Process startSupervisor() throws IOException {
-    var words = new ArrayList<String>();
+    // What the lab writes is its owner's alone. This process has the umask of its caller.
+    var words = new ArrayList<>(List.of("/bin/sh", "-c", "umask 077 && exec \"$@\"", "sh"));
     // Neither the end of the terminal nor its keys reach the lab.
     if (Files.isExecutable(Path.of("/usr/bin/setsid"))) {
       words.add("/usr/bin/setsid");

@@ -4,7 +4,6 @@ import coffer.lab.Lab;
 import coffer.lab.cluster.Reason;
 import coffer.lab.control.CheckedObjects;
 import coffer.lab.control.LabClient;
-import coffer.lab.proxy.AwsHosts;
 import coffer.lab.proxy.AwsProxy;
 import coffer.lab.report.LostAnswers;
 import coffer.lab.report.Report;
@@ -101,17 +100,8 @@ public final class ScenarioRun {
   private Process start(List<String> command, Lab.Credentials credentials, Optional<AwsProxy> proxy)
       throws IOException {
     var builder = new ProcessBuilder(command).inheritIO();
-    var variables = builder.environment();
-    // A profile or session of the user's must not reach AWS, nor win over the lab's.
-    variables.keySet().removeIf(name -> name.startsWith("AWS_"));
-    proxy.ifPresentOrElse(
-        one -> one.direct(variables),
-        () -> variables.put("AWS_ENDPOINT_URL", lab.endpoint().toString()));
-    variables.put("AWS_DEFAULT_REGION", AwsHosts.REGION);
-    variables.put("AWS_REGION", AwsHosts.REGION);
-    variables.put("AWS_ACCESS_KEY_ID", credentials.accessKeyId());
-    variables.put("AWS_SECRET_ACCESS_KEY", credentials.secretAccessKey());
-    variables.put("COFFER_LAB_URL", lab.endpoint() + "/-/lab/");
+    CommandVariables.direct(builder.environment(), lab.endpoint(), credentials, proxy)
+        .ifPresent(changes -> console.println("lab: in the command's environment, " + changes));
     return builder.start();
   }
 

@@ -1,0 +1,77 @@
+package coffer.lab.command;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The lab's commands as a shell runs them, with a lab of one node. */
+@Order(1)
+@Timeout(300)
+final class LauncherIT {
+  private static final Path BIN =
+      Path.of(System.getProperty("coffer.installation"), "deploy/bin").toAbsolutePath();
+
+  @TempDir private static Path folder;
+
+  @BeforeAll
+  static void up() throws IOException, InterruptedException {
+    shell("umask 022; coffer lab up --folder lab --zones 1");
+  }
+
+  @AfterAll
+  static void down() throws IOException, InterruptedException {
+    shell("coffer lab down --folder lab");
+  }
+
+  @Test
+  void theCommandKeepsWhatItsCallerHasSet() throws IOException, InterruptedException {
+    var printed =
+        shell(
+            """
+            umask 027
+            export CLASSPATH=mine.jar AWS_MAX_ATTEMPTS=1 AWS_SESSION_TOKEN=real-token
+            coffer lab run --folder lab no-faults -- sh -c '
+              curl --silent --output /dev/null $AWS_ENDPOINT_URL/b/k
+              echo "got $(umask) $CLASSPATH $AWS_MAX_ATTEMPTS ${AWS_SESSION_TOKEN-nothing}"'
+            """);
+    assertTrue(printed.contains("got 0027 mine.jar 1 nothing\n"), printed);
+    assertTrue(printed.contains("removed AWS_SESSION_TOKEN\n"), printed);
+    assertFalse(printed.contains("real-token"), printed);
+  }
+
+  @Test
+  void theLabsOwnFilesStayPrivate() throws IOException {
+    assertEquals(
+        PosixFilePermissions.fromString("rw-------"),
+        Files.getPosixFilePermissions(folder.resolve("lab/requests.jsonl")));
+  }
+
+  /** Runs a script that must succeed, and returns all that it has printed. */
+  private static String shell(String script) throws IOException, InterruptedException {
+    var builder =
+        new ProcessBuilder("bash", "-ec", script)
+            .directory(folder.toFile())
+            .redirectErrorStream(true);
+    var variables = builder.environment();
+    variables.keySet().removeIf(name -> name.startsWith("AWS_"));
+    variables.merge("PATH", BIN.toString(), (others, own) -> own + ":" + others);
+    variables.put("COFFER_BUILD", "never");
+    variables.put("COFFER_JAVA_HOME", System.getProperty("java.home"));
+    var process = builder.start();
+    var printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertEquals(0, process.waitFor(), printed);
+    return printed;
+  }
+}
