@@ -1,11 +1,13 @@
 package coffer.lab.command;
 
 import coffer.lab.Lab;
+import coffer.lab.cluster.Reason;
 import coffer.lab.cluster.Topology;
 import coffer.lab.control.LabClient;
 import coffer.lab.fault.FaultSyntax;
 import coffer.lab.proxy.AwsHosts;
 import coffer.lab.proxy.AwsProxy;
+import coffer.lab.report.LostAnswers;
 import coffer.lab.report.Report;
 import coffer.lab.report.ReportPage;
 import coffer.lab.report.RunReport;
@@ -53,6 +55,7 @@ import picocli.CommandLine.Spec;
     sortOptions = false)
 final class RunCommand implements Callable<Integer> {
   private static final int BROKEN = 1;
+  private static final Topology USUAL_SIZE = new Topology(3, 1);
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -106,7 +109,7 @@ final class RunCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     var running = find();
-    var topology = running.map(Access::topology).orElse(new Topology(3, 1));
+    var topology = running.map(Access::topology).orElse(USUAL_SIZE);
     var scenario = read(topology);
     requireProgram(command.getFirst());
     requireFolder(page);
@@ -182,12 +185,52 @@ final class RunCommand implements Callable<Integer> {
     System.err.printf("lab: %s; live report: %s/-/lab/%n", scenario.title(), lab.endpoint());
     var client = new LabClient(lab.endpoint());
     var report = report(new ScenarioRun(scenario, client, System.err), lab);
-    var lostAnswers = client.lostAnswers();
-    write(new RunReport(report, lostAnswers));
+    var lostAnswers = lostAnswers(client);
+    var replay = replay(scenario, lab);
+    write(new RunReport(report, lostAnswers, replay));
     System.err.print(ConsoleReport.lostAnswers(lostAnswers));
     System.err.print(ConsoleReport.verdicts(report));
+    System.err.println("lab: to replay: " + replay);
     System.err.println("lab: report written to " + page.toAbsolutePath());
     return report.expectations().stream().allMatch(Report.Verdict::held) ? 0 : BROKEN;
+  }
+
+  /**
+   * Returns the command that repeats this run, with a comment if it needs a lab of another size.
+   */
+  private String replay(Scenario scenario, Access lab) {
+    var words = new ArrayList<>(List.of("coffer", "lab", "run", "--seed=" + scenario.seed()));
+    if (!folder.path().equals(new LabFolder().path())) {
+      words.add("--folder=" + folder.path());
+    }
+    if (lab.strict()) {
+      words.add("--strict");
+    }
+    if (startsAtFirstRequest) {
+      words.add("--start-at-first-request");
+    }
+    if (proxied) {
+      words.add("--proxy");
+    }
+    words.addAll(List.of(scenarioName, "--"));
+    words.addAll(command);
+    var size = lab.topology();
+    var comment =
+        size.equals(USUAL_SIZE)
+            ? ""
+            : " # in a lab with --zones %d --nodes %d --drives %d"
+                .formatted(size.zones(), size.nodesPerZone(), size.drives());
+    return ShellLine.of(words, lab.credentials().secretAccessKey()) + comment;
+  }
+
+  /** The report of a run is written even if its lab has ended meanwhile. */
+  private static LostAnswers lostAnswers(LabClient client) {
+    try {
+      return client.lostAnswers();
+    } catch (IOException failed) {
+      System.err.println("lab: the report lacks the lost answers: " + Reason.of(failed));
+      return LostAnswers.NONE;
+    }
   }
 
   private Report report(ScenarioRun run, Access lab) throws IOException, InterruptedException {

@@ -1,8 +1,5 @@
 package coffer.lab.gateway;
 
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /** A {@link TrafficRule} under way. Closing it ends the fault. */
@@ -11,7 +8,6 @@ public final class AppliedRule implements AutoCloseable {
   private final TrafficRule rule;
   private final long seed;
   private final Consumer<AppliedRule> onEnd;
-  private final Map<String, AtomicLong> requests = new ConcurrentHashMap<>();
   private final Line up;
   private final Line down;
   private volatile boolean ended;
@@ -55,18 +51,17 @@ public final class AppliedRule implements AutoCloseable {
   }
 
   /**
-   * Decides whether the rule touches a request: the nth request of an operation has the same fate
-   * in each run with the same seed.
+   * Decides whether the rule touches a request. With the same seed, the same identity has the same
+   * fate.
    *
+   * @param identity from {@link RequestIdentities}
    * @return a number from 0 to 1 for the details of the effect, or -1 if the request is spared
    */
-  double draw(String zone, S3Call call) {
+  double draw(String zone, S3Call call, long identity) {
     if (ended || !rule.filter().matches(zone, call)) {
       return -1;
     }
-    var operation = call.operation();
-    long count = requests.computeIfAbsent(operation, any -> new AtomicLong()).getAndIncrement();
-    long mixed = mix(seed ^ mix(operation.hashCode() ^ mix(count)));
+    long mixed = mix(seed ^ identity);
     return fraction(mixed) < rule.share() ? fraction(mix(mixed)) : -1;
   }
 

@@ -99,8 +99,9 @@ final class ChangeReader implements Consumer<ByteBuffer> {
   /** Unsigned reads may be those of a website, whose paths are no keys. */
   private Optional<Change> read() {
     boolean signed =
-        request.header("authorization").isPresent() || !parameter("X-Amz-Signature").isEmpty();
-    return signed && parameter("versionId").isEmpty()
+        request.header("authorization").isPresent()
+            || !request.parameter("X-Amz-Signature").isEmpty();
+    return signed && request.parameter("versionId").isEmpty()
         ? Optional.of(new Change.Read())
         : Optional.empty();
   }
@@ -142,22 +143,11 @@ final class ChangeReader implements Consumer<ByteBuffer> {
   }
 
   private Change part(Optional<Content> content) {
-    return new Change.PartStored(parameter("uploadId"), parameter("partNumber"), content);
+    return new Change.PartStored(
+        request.parameter("uploadId"), request.parameter("partNumber"), content);
   }
 
   private Change completed(List<String> numbers) {
-    return new Change.Completed(parameter("uploadId"), numbers);
-  }
-
-  /** Returns a value of the query; empty if there is none. */
-  private String parameter(String name) {
-    var target = request.word(1);
-    int question = target.indexOf('?');
-    for (var pair : question < 0 ? new String[0] : target.substring(question + 1).split("&")) {
-      if (pair.startsWith(name + "=")) {
-        return S3Call.decoded(pair.substring(name.length() + 1));
-      }
-    }
-    return "";
+    return new Change.Completed(request.parameter("uploadId"), numbers);
   }
 }

@@ -110,6 +110,18 @@ record MessageHead(ByteBuffer bytes, List<String> firstLine, Map<String, String>
     return index < firstLine.size() ? firstLine.get(index) : "";
   }
 
+  /** Returns a value of the query; empty if there is none. */
+  String parameter(String name) {
+    var target = word(1);
+    int question = target.indexOf('?');
+    for (var pair : question < 0 ? new String[0] : target.substring(question + 1).split("&")) {
+      if (pair.startsWith(name + "=")) {
+        return S3Call.decoded(pair.substring(name.length() + 1));
+      }
+    }
+    return "";
+  }
+
   int status() throws ProtocolException {
     try {
       return Integer.parseInt(word(1));

@@ -22,6 +22,7 @@ public final class Traffic {
       };
 
   private final Attempts attempts = new Attempts();
+  private final RequestIdentities identities = new RequestIdentities();
   private long count;
 
   /**
@@ -36,6 +37,7 @@ public final class Traffic {
     seed = newSeed;
     count = 0;
     attempts.forget();
+    identities.forget();
   }
 
   Attempts attempts() {
@@ -56,6 +58,8 @@ public final class Traffic {
   Interference on(String zone, S3Call call, MessageHead request, Instant now) {
     var token = request.header("x-amz-s3session-token");
     var age = token.map(session -> age(session, now)).orElse(Duration.ZERO);
+    // Requests count even without a rule, so that it does not matter at which one a rule begins.
+    long identity = identities.next(call, request);
     if (applied.isEmpty()) {
       return Interference.NONE;
     }
@@ -67,7 +71,7 @@ public final class Traffic {
             case Effect.Answer(var error) -> !error.fits(call, request);
             default -> false;
           };
-      double draw = spared ? -1 : rule.draw(zone, call);
+      double draw = spared ? -1 : rule.draw(zone, call, identity);
       if (draw >= 0) {
         interference.add(rule, draw);
       }

@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -49,6 +51,27 @@ final class LauncherIT {
     assertTrue(printed.contains("got 0027 mine.jar 1 nothing\n"), printed);
     assertTrue(printed.contains("removed AWS_SESSION_TOKEN\n"), printed);
     assertFalse(printed.contains("real-token"), printed);
+  }
+
+  @Test
+  void theCommandInTheReportReplaysTheRun() throws IOException, InterruptedException {
+    Files.writeString(folder.resolve("a half.conf"), "at 0s: slow-down 50%");
+    var first =
+        shell(
+            """
+            coffer lab run --folder lab --seed -5 'a half.conf' -- sh -c '
+              curl --silent --parallel --output "answer#1" --write-out "%{url} %{http_code}\\n" \\
+                "$AWS_ENDPOINT_URL/b/k[1-40]" | grep " 503$" | sort'
+            """);
+    var report = new ObjectMapper().readTree(folder.resolve("lab-report.json").toFile());
+    var replay = report.path("replay").asText();
+    assertTrue(first.contains("lab: to replay: " + replay + "\n"), first);
+    assertFalse(throttled(first).isEmpty(), first);
+    assertEquals(throttled(first), throttled(shell(replay)));
+  }
+
+  private static List<String> throttled(String printed) {
+    return printed.lines().filter(line -> line.matches("http\\S+ 503")).toList();
   }
 
   @Test

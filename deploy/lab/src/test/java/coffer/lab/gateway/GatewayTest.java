@@ -16,7 +16,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -181,23 +180,6 @@ final class GatewayTest {
 
   private static Effect answer() {
     return new Effect.Answer(ServiceError.SLOW_DOWN);
-  }
-
-  @Test
-  void theSameSeedGivesTheSameDecisions() {
-    assertEquals(decisions(3), decisions(3));
-    assertTrue(!decisions(3).equals(decisions(4)));
-    long touched = decisions(3).stream().filter(draw -> draw >= 0).count();
-    assertTrue(touched > 250 && touched < 350, touched + " of 1000 requests");
-  }
-
-  private static List<Double> decisions(long seed) {
-    var rule = new Traffic(seed).apply("", new TrafficRule(RequestFilter.ALL, 0.3, answer()));
-    var drawn = new ArrayList<Double>();
-    for (int i = 0; i < 1000; i++) {
-      drawn.add(rule.draw("zone1-az1", new S3Call("GetObject", "b", "k" + i)));
-    }
-    return drawn;
   }
 
   @Test

@@ -214,6 +214,8 @@ final class ApplicationIT {
   /** Runs {@code examples/test_orders.py} as its readers would. */
   @Test
   void pytestInjectsFaultsOverHttp(Lab lab) throws IOException, InterruptedException {
+    // Whatever ran before, the same attempts are throttled.
+    lab.seed(1);
     var folder = Path.of("examples").toFile();
     var root = lab.credentials();
     var pytest =

@@ -127,7 +127,7 @@ final class LostAnswersTest {
   @Test
   void theReportOfARunIsAReportWithTheLostAnswers() throws IOException {
     var answers = after(BLIND_APPEND);
-    var json = ReportPage.json(new RunReport(report(), answers));
+    var json = ReportPage.json(new RunReport(report(), answers, "coffer lab run"));
     assertTrue(json.contains("\"next\":\"appended the same bytes again\""), json);
     assertEquals(report().totals(), ReportPage.read(json).totals());
   }

@@ -23,7 +23,7 @@ final class ReportPageIT {
   private static final Path CHROMIUM = Path.of("/usr/bin/chromium");
 
   @Test
-  void tableOfLatenciesFitsAPhone(@TempDir Path folder) throws IOException {
+  void theReportOfARunFitsAPhone(@TempDir Path folder) throws IOException {
     assumeTrue(System.getenv("CI") != null || Files.exists(CHROMIUM), "no chromium is installed");
     var recording = new Recording("Phone", SampleRequests.BEGIN);
     for (int i = 0; i < 800; i++) {
@@ -31,13 +31,19 @@ final class ReportPageIT {
           SampleRequests.request("CreateBucket", "k" + i, 1, 0, 10_146, 200, ""), Execution.NONE);
     }
     var report = recording.report(List.of(), 0, SampleRequests.BEGIN.plusSeconds(15));
-    var file = Files.writeString(folder.resolve("report.html"), ReportPage.html(report, false));
+    var lost = new LostAnswer("PutObject", "b", "k", "412", "went on", LostAnswer.Applied.ONCE);
+    var run = new RunReport(report, LostAnswers.NONE.and(List.of(lost)), "coffer lab run --seed=7");
+    var file = Files.writeString(folder.resolve("report.html"), ReportPage.html(run));
     var environment = Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1");
     var options = new BrowserType.LaunchOptions().setExecutablePath(CHROMIUM);
     try (var playwright = Playwright.create(new Playwright.CreateOptions().setEnv(environment))) {
       var page = playwright.chromium().launch(options.setChromiumSandbox(false)).newPage();
       page.setViewportSize(390, 800);
       page.navigate(file.toUri().toString());
+      assertEquals("To replay: " + run.replay(), page.locator(".replay").textContent());
+      assertEquals(
+          "oncePutObject b/k retry refused (412); the program went on",
+          page.locator(".verdict").textContent());
       var table = page.locator(".scroll");
       assertEquals(
           table.evaluate("element => element.clientWidth"),

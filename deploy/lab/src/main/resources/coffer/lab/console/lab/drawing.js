@@ -22,6 +22,7 @@
  * @property {Way[]} recovered
  * @property {{expectation: string, held: boolean, found: string}[]} expectations
  * @property {{count: number, named: LostAnswer[]}} [lostAnswers] only in the report of `lab run`
+ * @property {string} [replay] only in the report of `lab run`
  */
 
 const LANE = 22;
@@ -72,6 +73,7 @@ export function draw(place, report) {
   place.replaceChildren(
     tiles(report),
     ...expectations(report.expectations),
+    ...(report.replay ? [node('p', {class: 'replay'}, 'To replay: ', node('code', {}, report.replay))] : []),
     ...lostAnswers(report.lostAnswers),
     node('h2', {}, 'Faults and requests'),
     ...chart(report, width),

@@ -1,0 +1,70 @@
+package coffer.lab.gateway;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which requests the rules choose. */
+final class TrafficTest {
+  private static final Effect SLOW_DOWN = new Effect.Answer(ServiceError.SLOW_DOWN);
+
+  private final Traffic traffic = new Traffic(0);
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "PUT /b/k%d HTTP/1.1",
+        "PUT /b/k?uploadId=u&partNumber=%d HTTP/1.1",
+        "GET /b?list-type=2&prefix=%d HTTP/1.1",
+        "GET /b/k HTTP/1.1\r\nRange: bytes=%d-"
+      })
+  void aSeedChoosesTheSameRequestsInAnyOrder(String form) {
+    var requests = IntStream.range(0, 1000).mapToObj(form::formatted).toList();
+    var chosen = chosen(3, requests);
+    assertEquals(chosen.reversed(), chosen(3, requests.reversed()));
+    assertNotEquals(chosen, chosen(4, requests));
+    assertTheShare(chosen);
+  }
+
+  @Test
+  void eachRepetitionOfARequestHasItsOwnFate() {
+    assertTheShare(chosen(3, Stream.generate(() -> "PUT /b/k HTTP/1.1").limit(1000).toList()));
+  }
+
+  @Test
+  void keysThatDifferInEachRunAreChosenByTheirOrder() {
+    assertEquals(chosen(3, withRandomKeys()), chosen(3, withRandomKeys()));
+  }
+
+  private static List<String> withRandomKeys() {
+    return Stream.generate(() -> "PUT /b/" + UUID.randomUUID() + " HTTP/1.1").limit(100).toList();
+  }
+
+  private static void assertTheShare(List<Boolean> chosen) {
+    long count = chosen.stream().filter(one -> one).count();
+    assertTrue(count > 250 && count < 350, count + " of 1000 requests");
+  }
+
+  /** Returns for each request whether a rule for 30% of them has chosen it. */
+  private List<Boolean> chosen(long seed, List<String> requests) {
+    traffic.restart(seed);
+    try (var _ = traffic.apply("", new TrafficRule(RequestFilter.ALL, 0.3, SLOW_DOWN))) {
+      return requests.stream().map(request -> on(request).decisive().isPresent()).toList();
+    }
+  }
+
+  private Interference on(String request) {
+    var head = MessageHead.parse((request + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
+    return traffic.on("zone1-az1", S3Call.of(head), head, Instant.EPOCH);
+  }
+}
