@@ -2,6 +2,7 @@ package coffer.lab.fault;
 
 import coffer.lab.gateway.Effect;
 import coffer.lab.gateway.RequestFilter;
+import coffer.lab.gateway.Service;
 import coffer.lab.gateway.ServiceError;
 import coffer.lab.gateway.TrafficRule;
 import java.time.Duration;
@@ -72,6 +73,8 @@ final class ClientFaultForms {
               "error-in-200",
               "copies and CompleteMultipartUpload get 200, with InternalError in the body",
               new Effect.Answer(ServiceError.LATE_INTERNAL_ERROR)),
+          throttled("kms-throttled", "calls of KMS get 400 ThrottlingException", Service.KMS),
+          throttled("sts-throttled", "calls of STS get 400 Throttling", Service.STS),
           shared("no-answer", "S3 does not respond, so clients time out", Effect.NoAnswer.LASTING),
           new FaultForm(
               "session-refused",
@@ -118,6 +121,19 @@ final class ClientFaultForms {
 
   private static String filtered(ZoneName zone) {
     return zone.equals(ZoneName.ALL) ? "" : zone.name();
+  }
+
+  private static FaultForm throttled(String word, String summary, Service service) {
+    var effect = new Effect.Throttled(service);
+    return new FaultForm(
+        word,
+        "SHARE",
+        summary,
+        words -> {
+          var share = words.share();
+          return new Fault.OfRequests(
+              word + " " + share, new TrafficRule(RequestFilter.ALL, share.probability(), effect));
+        });
   }
 
   private static FaultForm shared(String word, String summary, Effect effect) {

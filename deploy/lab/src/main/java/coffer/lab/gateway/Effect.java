@@ -37,6 +37,9 @@ public sealed interface Effect {
   /** S3 answers with an error and does not carry out the request. */
   record Answer(ServiceError error) implements Effect {}
 
+  /** Only calls of this service are affected: it refuses them because they come too fast. */
+  record Throttled(Service service) implements Effect {}
+
   /**
    * The request does not arrive, and nobody answers. If the fault ends before the client gives up,
    * the request goes on.

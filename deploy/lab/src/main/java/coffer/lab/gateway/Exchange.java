@@ -54,6 +54,7 @@ final class Exchange {
     var rule = interference.decisive().get();
     return switch (rule.effect()) {
       case Effect.Answer(var error) -> answer(error);
+      case Effect.Throttled throttled -> answer(ServiceError.SLOW_DOWN);
       case Effect.SessionsEnd ended -> answer(ServiceError.ACCESS_DENIED);
       case Effect.NoAnswer(var atMost) -> hold(rule, atMost) ? forward(nodes) : lose();
       case Effect.ResetBeforeAnswer reset -> forward(nodes);
@@ -64,7 +65,9 @@ final class Exchange {
     };
   }
 
-  private boolean answer(ServiceError error) throws IOException {
+  private boolean answer(ServiceError ofS3) throws IOException {
+    var id = "%016X".formatted(AppliedRule.mix(beginNanos));
+    var error = Service.of(request).response(ofS3, request, id);
     interference.touched();
     outcome.status = error.status();
     outcome.error = error.code();
@@ -78,8 +81,7 @@ final class Exchange {
       BodyRelay.discard(client, Framing.ofRequest(request));
     }
     boolean closes = bodyWaits || request.closes();
-    var id = "%016X".formatted(AppliedRule.mix(beginNanos));
-    client.write(error.response(request.word(0), id, closes, begin));
+    client.write(error.bytes(request.word(0), closes, begin));
     return !closes;
   }
 

@@ -32,6 +32,7 @@ final class Interference {
       case Effect.ResetBeforeAnswer reset -> decide(rule, draw);
       case Effect.ResetInBody reset -> decide(rule, draw);
       case Effect.Answer answer -> decide(rule, draw);
+      case Effect.Throttled throttled -> decide(rule, draw);
       case Effect.NoAnswer held -> decide(rule, draw);
       case Effect.SessionsEnd ended -> decide(rule, draw);
     }

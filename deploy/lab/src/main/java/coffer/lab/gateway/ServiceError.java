@@ -1,12 +1,6 @@
 package coffer.lab.gateway;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Locale;
 
 /** The errors with which the gateway answers in place of S3, with their status and message. */
 public enum ServiceError {
@@ -33,10 +27,6 @@ public enum ServiceError {
 
   /** What S3 sends between the status and the result of a long operation. */
   private static final String KEEP_ALIVE = "    ";
-
-  private static final DateTimeFormatter DATE =
-      DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.ENGLISH)
-          .withZone(ZoneOffset.UTC);
 
   private final int status;
   private final String reason;
@@ -82,13 +72,11 @@ public enum ServiceError {
   }
 
   /**
-   * Returns the whole response.
+   * Returns the response of S3.
    *
-   * @param method HEAD gets no body
    * @param id of the request, 16 characters of base 32 on AWS
-   * @param closes whether the connection is closed afterwards
    */
-  ByteBuffer response(String method, String id, boolean closes, Instant now) {
+  ErrorResponse response(String id) {
     var hostId = "lab/" + id;
     var body =
         """
@@ -96,20 +84,12 @@ public enum ServiceError {
         %s<Error><Code>%s</Code><Message>%s</Message><RequestId>%s</RequestId><HostId>%s</HostId></Error>\
         """
             .formatted(status == 200 ? KEEP_ALIVE : "", code, message, id, hostId);
-    var head =
-        new StringBuilder("HTTP/1.1 ").append(status).append(' ').append(reason).append("\r\n");
-    head.append("x-amz-request-id: ").append(id).append("\r\n");
-    head.append("x-amz-id-2: ").append(hostId).append("\r\n");
-    head.append("Content-Type: application/xml\r\n");
-    head.append("Date: ").append(DATE.format(now)).append("\r\n");
-    head.append("Server: AmazonS3\r\n");
-    if (!method.equals("HEAD")) {
-      head.append("Content-Length: ").append(body.length()).append("\r\n");
-    }
-    if (closes) {
-      head.append("Connection: close\r\n");
-    }
-    head.append("\r\n").append(method.equals("HEAD") ? "" : body);
-    return ByteBuffer.wrap(head.toString().getBytes(StandardCharsets.US_ASCII));
+    var headers =
+        List.of(
+            "x-amz-request-id: " + id,
+            "x-amz-id-2: " + hostId,
+            "Content-Type: application/xml",
+            "Server: AmazonS3");
+    return new ErrorResponse(status, reason, code, headers, body);
   }
 }

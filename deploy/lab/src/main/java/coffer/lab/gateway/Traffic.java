@@ -69,6 +69,7 @@ public final class Traffic {
           switch (rule.effect()) {
             case Effect.SessionsEnd(var after) -> token.isEmpty() || age.compareTo(after) < 0;
             case Effect.Answer(var error) -> !error.fits(call, request);
+            case Effect.Throttled(var service) -> Service.of(request) != service;
             default -> false;
           };
       double draw = spared ? -1 : rule.draw(zone, call, identity);

@@ -70,9 +70,13 @@ final class FaultContacts {
 
     private static String remedy(TrafficRule rule) {
       var more = "increase its share or its duration";
-      return rule.effect() instanceof Effect.Answer(var error) && !error.operations().isEmpty()
-          ? "it needs one of " + error.requests() + (rule.share() < 1 ? "; or " + more : "")
-          : more;
+      var orMore = rule.share() < 1 ? "; or " + more : "";
+      return switch (rule.effect()) {
+        case Effect.Answer(var error) when !error.operations().isEmpty() ->
+            "it needs one of " + error.requests() + orMore;
+        case Effect.Throttled(var service) -> "it needs a call of " + service + orMore;
+        default -> more;
+      };
     }
   }
 

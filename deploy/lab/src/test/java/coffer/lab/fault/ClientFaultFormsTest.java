@@ -28,6 +28,8 @@ final class ClientFaultFormsTest {
         "internal-error 1% in photos",
         "conflict 50% of PutObject",
         "error-in-200 100% of CopyObject",
+        "kms-throttled 20%",
+        "sts-throttled 100% for 5s",
         "no-answer 100%",
         "session-refused all",
         "session-ends zone1-az1 10s"
@@ -54,6 +56,7 @@ final class ClientFaultFormsTest {
         "conflict 5% of GetObject",
         "error-in-200 5% of PutObject",
         "slow-down 101%",
+        "kms-throttled 5% in photos",
         "slow-down 5% of PutObjekt",
         "slow-down 5% on PutObject",
         "slow-down 5% of",

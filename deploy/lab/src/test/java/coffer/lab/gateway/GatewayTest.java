@@ -25,6 +25,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class GatewayTest {
   private static final int LARGE = 3_000_000;
@@ -123,6 +125,32 @@ final class GatewayTest {
       assertEquals(200, send(request(gateway.endpoint(), "/b?list-type=2")).statusCode());
     }
     assertEquals(200, send(request(gateway.endpoint(), "/b/k")).statusCode());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "kms, TrentService.Decrypt, SLOW_DOWN, 400, '{\"__type\":\"ThrottlingException\"'",
+    "kms, TrentService.Decrypt, INTERNAL_ERROR, 500, '{\"__type\":\"KMSInternalException\"'",
+    "sqs, AmazonSQS.SendMessage, SLOW_DOWN, 400, '{\"__type\":\"ThrottlingException\"'",
+    "sts, , SLOW_DOWN, 400, <ErrorResponse><Error><Type>Sender</Type><Code>Throttling</Code>",
+    "iam, , INTERNAL_ERROR, 500, <ErrorResponse><Error><Type>Receiver</Type><Code>ServiceFailure<"
+  })
+  void otherServicesFailInTheirOwnForm(
+      String service, String target, ServiceError error, int status, String begin)
+      throws Exception {
+    var call =
+        request(gateway.endpoint(), "/")
+            .header(
+                "Authorization", "Credential=id/20260101/us-east-1/" + service + "/aws4_request")
+            .POST(BodyPublishers.ofString("{}"));
+    Optional.ofNullable(target).ifPresent(name -> call.header("X-Amz-Target", name));
+    try (var _ = traffic.apply("error", all(new Effect.Answer(error)))) {
+      var refused = send(call);
+      assertEquals(status, refused.statusCode());
+      var body = new String(refused.body(), StandardCharsets.UTF_8);
+      assertTrue(body.startsWith(begin), body);
+      assertTrue(record().failed());
+    }
   }
 
   @Test

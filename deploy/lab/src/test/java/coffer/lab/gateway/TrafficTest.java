@@ -46,6 +46,21 @@ final class TrafficTest {
     assertEquals(chosen(3, withRandomKeys()), chosen(3, withRandomKeys()));
   }
 
+  @Test
+  void theThrottlingOfAServiceSparesTheOthers() {
+    var signed =
+        "POST / HTTP/1.1\r\nAuthorization: Credential=id/20260101/us-east-1/%s/aws4_request";
+    var unsigned = "POST / HTTP/1.1\r\nContent-Type: application/x-www-form-urlencoded";
+    var requests =
+        List.of(signed.formatted("sts"), unsigned, signed.formatted("kms"), "GET / HTTP/1.1");
+    var rule = TrafficRule.always(RequestFilter.ALL, new Effect.Throttled(Service.STS));
+    try (var _ = traffic.apply("sts-throttled", rule)) {
+      assertEquals(
+          List.of(true, true, false, false),
+          requests.stream().map(request -> on(request).decisive().isPresent()).toList());
+    }
+  }
+
   private static List<String> withRandomKeys() {
     return Stream.generate(() -> "PUT /b/" + UUID.randomUUID() + " HTTP/1.1").limit(100).toList();
   }
