@@ -18,6 +18,8 @@ final class FaultsCommand implements Callable<Integer> {
     }
     System.out.println();
     System.out.println("FILTER is one or more of: of OPERATION, in BUCKET[/PREFIX], at ZONE");
+    System.out.println(
+        "A SHARE of requests is a percentage such as 5%, or a number such as next 3");
     return 0;
   }
 }

@@ -130,9 +130,8 @@ final class ClientFaultForms {
         "SHARE",
         summary,
         words -> {
-          var share = words.share();
-          return new Fault.OfRequests(
-              word + " " + share, new TrafficRule(RequestFilter.ALL, share.probability(), effect));
+          var portion = Portion.read(words);
+          return portion.of(word + " " + portion, RequestFilter.ALL, effect);
         });
   }
 
@@ -142,14 +141,13 @@ final class ClientFaultForms {
         FILTER,
         summary,
         words -> {
-          var share = words.share();
-          var text = new StringBuilder(word).append(' ').append(share);
+          var portion = Portion.read(words);
+          var text = new StringBuilder(word).append(' ').append(portion);
           var filter = filter(words, text);
           if (effect instanceof Effect.Answer(var error)) {
             requirePossible(word, error, filter.operation());
           }
-          return new Fault.OfRequests(
-              text.toString(), new TrafficRule(filter, share.probability(), effect));
+          return portion.of(text.toString(), filter, effect);
         });
   }
 

@@ -14,6 +14,14 @@ public sealed interface Fault {
   /** Requests between clients and zones meet a rule. */
   record OfRequests(String text, TrafficRule rule) implements Fault {}
 
+  /** The next requests that a rule affects meet it, and then the fault ends by itself. */
+  record OfNextRequests(OfRequests each, int count) implements Fault {
+    @Override
+    public String text() {
+      return each.text();
+    }
+  }
+
   /** The node is killed, and starts again at the end. */
   record NodeKilled(NodeId node) implements Fault {
     @Override

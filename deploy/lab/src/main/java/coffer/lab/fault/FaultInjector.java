@@ -111,6 +111,8 @@ public final class FaultInjector implements AutoCloseable {
       }
       case Fault.ClockJump(var node, var offset) -> Optional.of(jump(node, offset));
       case Fault.OfRequests(var text, var rule) -> Optional.of(traffic.apply(text, rule)::close);
+      case Fault.OfNextRequests(var each, var count) ->
+          Optional.of(new SelfEnding(traffic.apply(each.text(), each.rule(), count)));
     };
   }
 

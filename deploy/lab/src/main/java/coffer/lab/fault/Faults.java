@@ -14,7 +14,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** The faults of a lab, which end after their time or when the lab is healed. */
+/** The faults of a lab, which end after their time or their requests, or when they are healed. */
 public final class Faults implements AutoCloseable {
   private static final int UNDER_WAY_MAX = 1000;
 
@@ -86,6 +86,9 @@ public final class Faults implements AutoCloseable {
       current.put(number, new Current(fault, end.get()));
     }
     listener.accept(fault);
+    if (end.get() instanceof SelfEnding(var rule)) {
+      rule.whenUsedUp(() -> endInTime(number));
+    }
     injection
         .duration()
         .ifPresent(

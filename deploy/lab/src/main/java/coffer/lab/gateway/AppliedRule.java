@@ -8,14 +8,16 @@ public final class AppliedRule implements AutoCloseable {
   private final TrafficRule rule;
   private final long seed;
   private final Consumer<AppliedRule> onEnd;
+  private final Quota quota;
   private final Line up;
   private final Line down;
   private volatile boolean ended;
 
-  AppliedRule(String fault, TrafficRule rule, long seed, Consumer<AppliedRule> onEnd) {
+  AppliedRule(String fault, TrafficRule rule, long seed, Quota quota, Consumer<AppliedRule> onEnd) {
     this.fault = fault;
     this.rule = rule;
     this.seed = seed;
+    this.quota = quota;
     this.onEnd = onEnd;
     this.up = line(seed);
     this.down = line(mix(seed));
@@ -44,6 +46,15 @@ public final class AppliedRule implements AutoCloseable {
 
   Line down() {
     return down;
+  }
+
+  Quota quota() {
+    return quota;
+  }
+
+  /** Runs the action when a rule for the next requests has affected the last of them. */
+  public void whenUsedUp(Runnable action) {
+    quota.whenUsedUp(action);
   }
 
   boolean ended() {

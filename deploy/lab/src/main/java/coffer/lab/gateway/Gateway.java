@@ -158,6 +158,7 @@ public final class Gateway implements AutoCloseable {
       if (execution.failed(completed)) {
         traffic.attempts().failed(request, attempt, completed.end());
       }
+      interference.ended();
       listener.completed(completed, execution);
     }
   }

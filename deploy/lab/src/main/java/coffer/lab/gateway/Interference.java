@@ -19,6 +19,7 @@ final class Interference {
   private Duration delay = Duration.ZERO;
   private Optional<AppliedRule> decisive = Optional.empty();
   private double draw;
+  private boolean decided;
 
   /** Adds a rule. Of those that decide about the answer, the first counts. */
   void add(AppliedRule rule, double draw) {
@@ -44,7 +45,7 @@ final class Interference {
   }
 
   private void decide(AppliedRule rule, double chance) {
-    if (decisive.isEmpty()) {
+    if (decisive.isEmpty() && rule.quota().take()) {
       decisive = Optional.of(rule);
       draw = chance;
     }
@@ -57,7 +58,13 @@ final class Interference {
 
   /** Records that the rule that decides about the answer has done so. */
   void touched() {
+    decided = true;
     decisive.ifPresent(this::touchedBy);
+  }
+
+  /** Tells the rule that decides about the answer that the request has ended. */
+  void ended() {
+    decisive.ifPresent(rule -> rule.quota().settle(decided));
   }
 
   private void touchedBy(AppliedRule rule) {

@@ -49,8 +49,19 @@ public final class Traffic {
    *
    * @param fault name in the records of the requests that it touches
    */
-  public synchronized AppliedRule apply(String fault, TrafficRule rule) {
-    var begun = new AppliedRule(fault, rule, AppliedRule.mix(seed + ++count), applied::remove);
+  public AppliedRule apply(String fault, TrafficRule rule) {
+    return apply(fault, rule, Long.MAX_VALUE);
+  }
+
+  /**
+   * Begins a fault that affects only so many requests. Delays and slow lines are not counted.
+   *
+   * @param fault name in the records of the requests that it touches
+   */
+  public synchronized AppliedRule apply(String fault, TrafficRule rule, long requests) {
+    var begun =
+        new AppliedRule(
+            fault, rule, AppliedRule.mix(seed + ++count), new Quota(requests), applied::remove);
     applied.add(begun);
     return begun;
   }

@@ -28,10 +28,14 @@ final class FaultContacts {
       this.fault = fault;
     }
 
+    Fault kind() {
+      var kind = fault.injection().fault();
+      return kind instanceof Fault.OfNextRequests next ? next.each() : kind;
+    }
+
     /** What a restart or damage does, it does to the requests that follow. */
     Instant end() {
-      var kind = fault.injection().fault();
-      return kind instanceof Fault.NodeRestarted || kind instanceof Fault.DiskDamaged
+      return kind() instanceof Fault.NodeRestarted || kind() instanceof Fault.DiskDamaged
           ? Instant.MAX
           : fault.ended().orElse(Instant.MAX);
     }
@@ -43,7 +47,7 @@ final class FaultContacts {
       var call = attempt.call();
       requests++;
       writes += call.isWrite() ? 1 : 0;
-      if (fault.injection().fault() instanceof Fault.OfRequests(var text, var rule)) {
+      if (kind() instanceof Fault.OfRequests(var text, var rule)) {
         touched += attempt.faults().contains(text) ? 1 : 0;
         if (rule.filter().matches(attempt.zone(), call)) {
           matched++;
@@ -55,7 +59,7 @@ final class FaultContacts {
     }
 
     String unmet() {
-      if (touched > 0 || !(fault.injection().fault() instanceof Fault.OfRequests kind)) {
+      if (touched > 0 || !(kind() instanceof Fault.OfRequests kind)) {
         return "";
       }
       if (matched > 0) {

@@ -70,6 +70,21 @@ final class LauncherIT {
     assertEquals(throttled(first), throttled(shell(replay)));
   }
 
+  @Test
+  void aFaultForTheNextRequestsEndsByItself() throws IOException, InterruptedException {
+    var printed =
+        shell(
+            """
+            eval "$(coffer lab status --folder lab | grep ' export ')"
+            coffer lab inject --folder lab slow-down next 2 in b
+            curl --silent --output "answer#1" --write-out "%{url} %{http_code}\\n" \\
+              "$AWS_ENDPOINT_URL/b/k[1-4]"
+            curl --silent "$AWS_ENDPOINT_URL/-/lab/faults"
+            """);
+    assertEquals(2, throttled(printed).size(), printed);
+    assertTrue(printed.endsWith("\n[]\n"), printed);
+  }
+
   private static List<String> throttled(String printed) {
     return printed.lines().filter(line -> line.matches("http\\S+ 503")).toList();
   }

@@ -1,13 +1,16 @@
 package coffer.lab.gateway;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -59,6 +62,29 @@ final class TrafficTest {
           List.of(true, true, false, false),
           requests.stream().map(request -> on(request).decisive().isPresent()).toList());
     }
+  }
+
+  @Test
+  void aRuleForTheNextRequestsCountsOnlyThoseThatItAffects() {
+    var usedUp = new AtomicBoolean();
+    var writes = TrafficRule.always(RequestFilter.ofOperation("PutObject"), SLOW_DOWN);
+    var earlier = traffic.apply("earlier", writes);
+    var next = traffic.apply("next 2", writes, 2);
+    next.whenUsedUp(() -> usedUp.set(true));
+    assertEquals(Optional.of(earlier), on("PUT /b/k HTTP/1.1").decisive());
+    earlier.close();
+    assertEquals(Optional.empty(), on("GET /b/k HTTP/1.1").decisive());
+    // So it is with reset-in-body and a request that has no body.
+    on("PUT /b/spared HTTP/1.1").ended();
+    var affected = List.of(on("PUT /b/1 HTTP/1.1"), on("PUT /b/2 HTTP/1.1"));
+    assertEquals(Optional.empty(), on("PUT /b/3 HTTP/1.1").decisive());
+    for (var request : affected) {
+      assertFalse(usedUp.get());
+      assertEquals(Optional.of(next), request.decisive());
+      request.touched();
+      request.ended();
+    }
+    assertTrue(usedUp.get());
   }
 
   private static List<String> withRandomKeys() {

@@ -80,6 +80,15 @@ final class VerdictsTest {
   }
 
   @Test
+  void aFaultForTheNextRequestsMustMeetOne() {
+    inject("kms-throttled next 1");
+    request(15, "PutObject", 200, "");
+    assertEquals(
+        "it affected none of the matching requests (1); it needs a call of KMS",
+        verdicts().onFaults().getFirst().found());
+  }
+
+  @Test
   void withoutRequestsEverythingIsBroken() {
     inject(ZONE_DOWN);
     Expectation.FORMS.forEach(form -> assertFalse(on(form).held(), form));
