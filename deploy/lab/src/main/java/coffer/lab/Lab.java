@@ -58,6 +58,16 @@ public interface Lab {
   List<InjectedFault> faults();
 
   /**
+   * Ends one fault, unless it is over. Others may remain, so this does not wait for the cluster.
+   *
+   * @param number as in {@link InjectedFault#number}
+   * @throws IllegalArgumentException if no fault ever had this number
+   */
+  default void end(int number) throws IOException {
+    throw new UnsupportedOperationException("this lab ends only all faults together");
+  }
+
+  /**
    * Ends all faults, and waits until the cluster serves again.
    *
    * @throws IOException if it does not within two minutes

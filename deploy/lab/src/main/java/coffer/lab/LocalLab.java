@@ -202,6 +202,11 @@ public final class LocalLab implements Lab, AutoCloseable {
   }
 
   @Override
+  public void end(int number) throws IOException {
+    faults.end(number);
+  }
+
+  @Override
   public void heal() throws IOException {
     faults.endAll();
     awaitHealed(cluster);

@@ -28,7 +28,9 @@ final class StatusText {
           .append(fault.injection())
           .append(", active for ")
           .append(seconds)
-          .append(" s\n");
+          .append(" s, number ")
+          .append(fault.number())
+          .append('\n');
     }
     var credentials = lab.credentials();
     return text.append(

@@ -70,6 +70,13 @@ final class Supervisor {
                   lab.credentials().secretAccessKey(),
                   lab.topology().drives(),
                   strict);
+      case "end" -> {
+        int number = Integer.parseInt(request.substring(space + 1));
+        var active = lab.faults().stream().filter(fault -> fault.number() == number).findAny();
+        lab.end(number);
+        yield active.map(fault -> "ended: " + fault.injection()).orElse("it is already over")
+            + "\n";
+      }
       case "heal" -> {
         var ended = lab.faults();
         lab.heal();

@@ -34,6 +34,7 @@ final class LabPages implements LocalPages {
   private static final String TEXT = "text/plain";
   private static final String JSON_TYPE = "application/json";
   private static final String CONSOLE = "/-/console/";
+  private static final String END_OF_ONE = "DELETE faults/";
 
   private final Lab lab;
   private final Recorder recorder;
@@ -75,6 +76,8 @@ final class LabPages implements LocalPages {
             case "POST hold" -> done(hold::begin);
             case "GET hold" -> json(Map.of("reached", hold.reached()));
             case "DELETE hold" -> done(hold::end);
+            case String line when line.startsWith(END_OF_ONE) ->
+                ended(line.substring(END_OF_ONE.length()));
             default -> null;
           });
     } catch (IllegalArgumentException wrong) {
@@ -126,6 +129,14 @@ final class LabPages implements LocalPages {
 
   private static Response done(Runnable action) {
     action.run();
+    return new Response(200, TEXT, "");
+  }
+
+  private Response ended(String number) throws IOException {
+    if (!number.matches("\\d{1,9}")) {
+      throw new IllegalArgumentException(number + " is not the number of a fault");
+    }
+    lab.end(Integer.parseInt(number));
     return new Response(200, TEXT, "");
   }
 

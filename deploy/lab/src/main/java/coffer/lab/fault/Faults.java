@@ -115,9 +115,17 @@ public final class Faults implements AutoCloseable {
     }
   }
 
-  private void end(int number) throws IOException {
+  /**
+   * Ends one fault, unless it is over.
+   *
+   * @throws IllegalArgumentException if no fault ever had this number
+   */
+  public void end(int number) throws IOException {
     Current ending;
     synchronized (this) {
+      if (number < 1 || number > count) {
+        throw new IllegalArgumentException("there is no fault with the number " + number);
+      }
       ending = current.get(number);
     }
     if (ending != null) {

@@ -85,6 +85,38 @@ final class LauncherIT {
     assertTrue(printed.endsWith("\n[]\n"), printed);
   }
 
+  @Test
+  void oneFaultEndsAndTheOthersStay() throws IOException, InterruptedException {
+    var printed =
+        shell(
+            """
+            eval "$(coffer lab status --folder lab | grep ' export ')"
+            faults=$AWS_ENDPOINT_URL/-/lab/faults
+            for bucket in one two three; do
+              curl --silent --output /dev/null --data "slow-down 100% in $bucket" "$faults"
+            done
+            one=$(coffer lab status --folder lab | sed -n 's/.* in one, .*, number //p')
+            coffer lab heal --folder lab "$one"
+            for number in "$one" $((one + 2)) 999 all; do
+              curl --silent --write-out '%{http_code}\\n' --request DELETE "$faults/$number"
+            done
+            coffer lab heal --folder lab
+            """);
+    assertEquals(
+        """
+        ended: slow-down 100% in one
+        200
+        200
+        there is no fault with the number 999
+        400
+        all is not the number of a fault
+        400
+        ended: slow-down 100% in two
+        all nodes are ready
+        """,
+        printed);
+  }
+
   private static List<String> throttled(String printed) {
     return printed.lines().filter(line -> line.matches("http\\S+ 503")).toList();
   }
