@@ -1,8 +1,5 @@
 package coffer.lab.gateway;
 
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /** A {@link TrafficRule} under way. Closing it ends the fault. */
@@ -11,15 +8,16 @@ public final class AppliedRule implements AutoCloseable {
   private final TrafficRule rule;
   private final long seed;
   private final Consumer<AppliedRule> onEnd;
-  private final Map<String, AtomicLong> requests = new ConcurrentHashMap<>();
+  private final Quota quota;
   private final Line up;
   private final Line down;
   private volatile boolean ended;
 
-  AppliedRule(String fault, TrafficRule rule, long seed, Consumer<AppliedRule> onEnd) {
+  AppliedRule(String fault, TrafficRule rule, long seed, Quota quota, Consumer<AppliedRule> onEnd) {
     this.fault = fault;
     this.rule = rule;
     this.seed = seed;
+    this.quota = quota;
     this.onEnd = onEnd;
     this.up = line(seed);
     this.down = line(mix(seed));
@@ -50,23 +48,31 @@ public final class AppliedRule implements AutoCloseable {
     return down;
   }
 
+  Quota quota() {
+    return quota;
+  }
+
+  /** Runs the action when a rule for the next requests has affected the last of them. */
+  public void whenUsedUp(Runnable action) {
+    quota.whenUsedUp(action);
+  }
+
   boolean ended() {
     return ended;
   }
 
   /**
-   * Decides whether the rule touches a request: the nth request of an operation has the same fate
-   * in each run with the same seed.
+   * Decides whether the rule touches a request. With the same seed, the same identity has the same
+   * fate.
    *
+   * @param identity from {@link RequestIdentities}
    * @return a number from 0 to 1 for the details of the effect, or -1 if the request is spared
    */
-  double draw(String zone, S3Call call) {
+  double draw(String zone, S3Call call, long identity) {
     if (ended || !rule.filter().matches(zone, call)) {
       return -1;
     }
-    var operation = call.operation();
-    long count = requests.computeIfAbsent(operation, any -> new AtomicLong()).getAndIncrement();
-    long mixed = mix(seed ^ mix(operation.hashCode() ^ mix(count)));
+    long mixed = mix(seed ^ identity);
     return fraction(mixed) < rule.share() ? fraction(mix(mixed)) : -1;
   }
 

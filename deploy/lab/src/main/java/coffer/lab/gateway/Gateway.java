@@ -154,10 +154,12 @@ public final class Gateway implements AutoCloseable {
     } finally {
       current.remove(exchange);
       var completed = exchange.completed(attempt);
-      if (completed.failed()) {
+      var execution = traffic.attempts().execution(completed, exchange.execution());
+      if (execution.failed(completed)) {
         traffic.attempts().failed(request, attempt, completed.end());
       }
-      listener.completed(completed);
+      interference.ended();
+      listener.completed(completed, execution);
     }
   }
 

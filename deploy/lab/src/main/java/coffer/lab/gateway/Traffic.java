@@ -22,6 +22,7 @@ public final class Traffic {
       };
 
   private final Attempts attempts = new Attempts();
+  private final RequestIdentities identities = new RequestIdentities();
   private long count;
 
   /**
@@ -36,6 +37,7 @@ public final class Traffic {
     seed = newSeed;
     count = 0;
     attempts.forget();
+    identities.forget();
   }
 
   Attempts attempts() {
@@ -47,8 +49,19 @@ public final class Traffic {
    *
    * @param fault name in the records of the requests that it touches
    */
-  public synchronized AppliedRule apply(String fault, TrafficRule rule) {
-    var begun = new AppliedRule(fault, rule, AppliedRule.mix(seed + ++count), applied::remove);
+  public AppliedRule apply(String fault, TrafficRule rule) {
+    return apply(fault, rule, Long.MAX_VALUE);
+  }
+
+  /**
+   * Begins a fault that affects only so many requests. Delays and slow lines are not counted.
+   *
+   * @param fault name in the records of the requests that it touches
+   */
+  public synchronized AppliedRule apply(String fault, TrafficRule rule, long requests) {
+    var begun =
+        new AppliedRule(
+            fault, rule, AppliedRule.mix(seed + ++count), new Quota(requests), applied::remove);
     applied.add(begun);
     return begun;
   }
@@ -56,6 +69,8 @@ public final class Traffic {
   Interference on(String zone, S3Call call, MessageHead request, Instant now) {
     var token = request.header("x-amz-s3session-token");
     var age = token.map(session -> age(session, now)).orElse(Duration.ZERO);
+    // Requests count even without a rule, so that it does not matter at which one a rule begins.
+    long identity = identities.next(call, request);
     if (applied.isEmpty()) {
       return Interference.NONE;
     }
@@ -65,9 +80,10 @@ public final class Traffic {
           switch (rule.effect()) {
             case Effect.SessionsEnd(var after) -> token.isEmpty() || age.compareTo(after) < 0;
             case Effect.Answer(var error) -> !error.fits(call, request);
+            case Effect.Throttled(var service) -> Service.of(request) != service;
             default -> false;
           };
-      double draw = spared ? -1 : rule.draw(zone, call);
+      double draw = spared ? -1 : rule.draw(zone, call, identity);
       if (draw >= 0) {
         interference.add(rule, draw);
       }

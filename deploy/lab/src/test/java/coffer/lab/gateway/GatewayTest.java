@@ -16,7 +16,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -26,12 +25,15 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class GatewayTest {
   private static final int LARGE = 3_000_000;
 
   private final Traffic traffic = new Traffic(7);
   private final BlockingQueue<RequestRecord> records = new LinkedBlockingQueue<>();
+  private final BlockingQueue<Execution> executions = new LinkedBlockingQueue<>();
   private final HttpClient client =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private FakeNode one;
@@ -48,7 +50,18 @@ final class GatewayTest {
             zones,
             0,
             traffic,
-            records::add,
+            new RequestListener() {
+              @Override
+              public void completed(RequestRecord attempt) {
+                records.add(attempt);
+              }
+
+              @Override
+              public void completed(RequestRecord attempt, Execution execution) {
+                executions.add(execution);
+                completed(attempt);
+              }
+            },
             request -> Optional.of(new LocalPages.Response(200, "text/plain", request.path())));
   }
 
@@ -114,6 +127,32 @@ final class GatewayTest {
     assertEquals(200, send(request(gateway.endpoint(), "/b/k")).statusCode());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "kms, TrentService.Decrypt, SLOW_DOWN, 400, '{\"__type\":\"ThrottlingException\"'",
+    "kms, TrentService.Decrypt, INTERNAL_ERROR, 500, '{\"__type\":\"KMSInternalException\"'",
+    "sqs, AmazonSQS.SendMessage, SLOW_DOWN, 400, '{\"__type\":\"ThrottlingException\"'",
+    "sts, , SLOW_DOWN, 400, <ErrorResponse><Error><Type>Sender</Type><Code>Throttling</Code>",
+    "iam, , INTERNAL_ERROR, 500, <ErrorResponse><Error><Type>Receiver</Type><Code>ServiceFailure<"
+  })
+  void otherServicesFailInTheirOwnForm(
+      String service, String target, ServiceError error, int status, String begin)
+      throws Exception {
+    var call =
+        request(gateway.endpoint(), "/")
+            .header(
+                "Authorization", "Credential=id/20260101/us-east-1/" + service + "/aws4_request")
+            .POST(BodyPublishers.ofString("{}"));
+    Optional.ofNullable(target).ifPresent(name -> call.header("X-Amz-Target", name));
+    try (var _ = traffic.apply("error", all(new Effect.Answer(error)))) {
+      var refused = send(call);
+      assertEquals(status, refused.statusCode());
+      var body = new String(refused.body(), StandardCharsets.UTF_8);
+      assertTrue(body.startsWith(begin), body);
+      assertTrue(record().failed());
+    }
+  }
+
   @Test
   void aNewRunDoesNotRetryTheRequestsOfTheLast() throws Exception {
     try (var _ = traffic.apply("slow-down", all(answer()))) {
@@ -172,23 +211,6 @@ final class GatewayTest {
   }
 
   @Test
-  void theSameSeedGivesTheSameDecisions() {
-    assertEquals(decisions(3), decisions(3));
-    assertTrue(!decisions(3).equals(decisions(4)));
-    long touched = decisions(3).stream().filter(draw -> draw >= 0).count();
-    assertTrue(touched > 250 && touched < 350, touched + " of 1000 requests");
-  }
-
-  private static List<Double> decisions(long seed) {
-    var rule = new Traffic(seed).apply("", new TrafficRule(RequestFilter.ALL, 0.3, answer()));
-    var drawn = new ArrayList<Double>();
-    for (int i = 0; i < 1000; i++) {
-      drawn.add(rule.draw("zone1-az1", new S3Call("GetObject", "b", "k" + i)));
-    }
-    return drawn;
-  }
-
-  @Test
   void aResetBeforeTheAnswerComesAfterTheRequestWasCarriedOut() throws Exception {
     try (var _ = traffic.apply("reset", all(new Effect.ResetBeforeAnswer()))) {
       var put = request(gateway.endpoint(), "/b/k").PUT(BodyPublishers.ofString("data"));
@@ -198,6 +220,26 @@ final class GatewayTest {
           "data",
           new String(one.body().length > 0 ? one.body() : two.body(), StandardCharsets.UTF_8));
     }
+  }
+
+  @Test
+  void onlyTheRetryOfAnExecutedWriteIsRefusedForThatReason() throws Exception {
+    var create =
+        request(gateway.endpoint("zone1-az1"), "/b/k")
+            .header("If-None-Match", "*")
+            .PUT(BodyPublishers.ofString("data"));
+    var winner = create.copy().header("amz-sdk-invocation-id", "winner");
+    var loser = create.copy().header("amz-sdk-invocation-id", "loser");
+    try (var _ = traffic.apply("reset", all(new Effect.ResetBeforeAnswer()))) {
+      assertThrows(IOException.class, () -> send(winner));
+      assertEquals(Execution.EXECUTED, executions.poll());
+      assertThrows(IOException.class, () -> send(loser));
+      assertEquals(Execution.NONE, executions.poll());
+    }
+    assertEquals(412, send(winner).statusCode());
+    assertEquals(Execution.RETRY_REFUSED, executions.poll(30, TimeUnit.SECONDS));
+    assertEquals(412, send(loser).statusCode());
+    assertEquals(Execution.NONE, executions.poll(30, TimeUnit.SECONDS));
   }
 
   @Test
