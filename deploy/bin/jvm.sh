@@ -2,10 +2,10 @@
 # checkout, and in node/ of an unpacked archive.
 config=
 if [[ -d "$root/deploy" ]]; then
-  node_files=$root/node/target data=$root/data lab_files=$root/deploy/lab/target
+  node_files=$root/node/target data=$root/data lab_files=$root/deploy/lab/target manual=$root/target/manual
 else
   # By default where the command is called, not in a folder that may be read-only. Other packages name theirs.
-  node_files=$root/node data=data lab_files=$root/node/lab
+  node_files=$root/node data=data lab_files=$root/node/lab manual=$root/manual
   [[ ! -r "$node_files/data-folder" ]] || data=$(< "$node_files/data-folder")
   [[ ! -r "$node_files/config-file" ]] || config=$(< "$node_files/config-file")
 fi
@@ -42,6 +42,7 @@ jvm_options=(
   # Nothing changes the code of a running node: neither the lab's faults nor another agent.
   -XX:-EnableDynamicAgentLoading
   "-Dcoffer.data=$data"
+  "-Dcoffer.manual=$manual"
   ${config:+"-Dcoffer.config=$config"}
 )
 [[ ! -d "$node_files/isa-l" ]] || jvm_options+=("-Dcoffer.isal.library=$node_files/isa-l/libisal.so")

@@ -3,6 +3,7 @@ package coffer.http.console;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -12,15 +13,21 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The endpoint of the console, {@code /-/console/}. It serves static files to anybody; whatever the
- * console shows, it gets from the APIs with the credentials of its user.
+ * console shows, it gets from the APIs with the credentials of its user. Below {@code manual/} it
+ * serves the manual, if the system property {@code coffer.manual} names a folder that has one.
  */
 public final class Console {
   private static final String PATH = "/-/console";
   private static final String INDEX = "index.html";
+  private static final String MANUAL = "manual/";
   private static final String NO_FILE = "not found\n";
 
-  private final Map<String, ConsoleFile> files = new ConcurrentHashMap<>();
+  /** A file with its Content-Security-Policy. */
+  private record Served(ConsoleFile file, String securityPolicy) {}
+
+  private final Map<String, Served> files = new ConcurrentHashMap<>();
   private final ConsolePage page;
+  private final Optional<ManualFolder> manual;
 
   /**
    * @param region the region that signatures must name
@@ -33,7 +40,12 @@ public final class Console {
    * @param provider the name of the identity provider for single sign-on; empty if there is none
    */
   public Console(String region, String provider) {
+    this(region, provider, Optional.ofNullable(System.getProperty("coffer.manual")).map(Path::of));
+  }
+
+  Console(String region, String provider, Optional<Path> manual) {
     page = new ConsolePage(region, provider);
+    this.manual = manual.map(ManualFolder::new);
   }
 
   /** Answers a request whose path begins with {@code /-/console}. */
@@ -41,14 +53,15 @@ public final class Console {
     if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
       return CompletableFuture.completedFuture(text(405, "only GET and HEAD\n"));
     }
-    if (request.rawPath().equals(PATH)) {
-      return CompletableFuture.completedFuture(S3Response.empty(308).with("Location", PATH + '/'));
+    if (request.rawPath().equals(PATH) || request.rawPath().equals(PATH + "/manual")) {
+      return CompletableFuture.completedFuture(
+          S3Response.empty(308).with("Location", request.rawPath() + '/'));
     }
     if (!request.rawPath().startsWith(PATH + '/')) {
       return CompletableFuture.completedFuture(text(404, NO_FILE));
     }
     var rest = request.rawPath().substring(PATH.length() + 1);
-    var path = rest.isEmpty() ? INDEX : rest;
+    var path = rest.isEmpty() || rest.endsWith("/") ? rest + INDEX : rest;
     var known = files.get(path);
     return known != null
         ? CompletableFuture.completedFuture(response(request, known))
@@ -58,17 +71,28 @@ public final class Console {
                     found.map(file -> response(request, file)).orElseGet(() -> text(404, NO_FILE)));
   }
 
-  private Optional<ConsoleFile> read(String path) {
+  private Optional<Served> read(String path) {
     var found =
-        path.equals(INDEX)
-            ? Optional.of(ConsoleFile.of("text/html; charset=utf-8", page.html()))
-            : ConsoleFiles.read(path);
-    found.ifPresent(file -> files.put(path, file));
+        path.startsWith(MANUAL)
+            ? manual
+                .flatMap(folder -> folder.read(path.substring(MANUAL.length())))
+                .map(file -> new Served(file, ManualFolder.securityPolicy(file)))
+            : readOwn(path).map(file -> new Served(file, page.securityPolicy()));
+    found.ifPresent(served -> files.put(path, served));
     return found;
   }
 
-  private S3Response response(S3Request request, ConsoleFile file) {
-    var headers = headers(file.contentType());
+  private Optional<ConsoleFile> readOwn(String path) {
+    if (!path.equals(INDEX)) {
+      return ConsoleFiles.read(path);
+    }
+    var html = page.html(manual.filter(ManualFolder::isBuilt).isPresent());
+    return Optional.of(ConsoleFile.of("text/html; charset=utf-8", html));
+  }
+
+  private S3Response response(S3Request request, Served served) {
+    var file = served.file();
+    var headers = headers(file.contentType(), served.securityPolicy());
     headers.put("ETag", file.entityTag());
     if (request.headers().first("if-none-match").filter(file.entityTag()::equals).isPresent()) {
       headers.remove("Content-Type");
@@ -84,7 +108,7 @@ public final class Console {
   private S3Response text(int status, String text) {
     return new S3Response(
         status,
-        headers("text/plain; charset=utf-8"),
+        headers("text/plain; charset=utf-8", page.securityPolicy()),
         new S3Response.Whole(text.getBytes(StandardCharsets.UTF_8)));
   }
 
@@ -92,12 +116,12 @@ public final class Console {
    * The headers of all files. The page is in a browsing context group of its own, as objects that
    * are opened by a URL have the same origin.
    */
-  private Map<String, String> headers(String contentType) {
+  private static Map<String, String> headers(String contentType, String securityPolicy) {
     var headers = new LinkedHashMap<String, String>();
     headers.put("Content-Type", contentType);
     headers.put("Cache-Control", "no-cache");
     headers.put("Vary", "Accept-Encoding");
-    headers.put("Content-Security-Policy", page.securityPolicy());
+    headers.put("Content-Security-Policy", securityPolicy);
     headers.put("Cross-Origin-Opener-Policy", "same-origin");
     headers.put("Cross-Origin-Resource-Policy", "same-origin");
     headers.put("Referrer-Policy", "no-referrer");

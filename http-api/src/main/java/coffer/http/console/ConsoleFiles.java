@@ -30,18 +30,25 @@ final class ConsoleFiles {
           "html", "text/html; charset=utf-8",
           "js", "text/javascript; charset=utf-8",
           "css", "text/css; charset=utf-8",
-          "svg", "image/svg+xml");
+          "svg", "image/svg+xml",
+          "png", "image/png",
+          "json", "application/json");
 
   private ConsoleFiles() {}
 
   /** Reads a file by its path below the console's URL. */
   static Optional<ConsoleFile> read(String path) {
-    var type = TYPES.get(path.substring(path.lastIndexOf('.') + 1));
-    if (type == null || path.contains("..") || path.contains("//")) {
+    var type = typeOf(path);
+    if (type.isEmpty() || path.contains("..") || path.contains("//")) {
       return Optional.empty();
     }
     var resource = path.startsWith(LIBRARIES) ? library(path) : Optional.of(OWN + path);
-    return resource.flatMap(ConsoleFiles::bytes).map(bytes -> ConsoleFile.of(type, bytes));
+    return resource.flatMap(ConsoleFiles::bytes).map(bytes -> ConsoleFile.of(type.get(), bytes));
+  }
+
+  /** The content type of a file; empty if files of its kind are not served. */
+  static Optional<String> typeOf(String path) {
+    return Optional.ofNullable(TYPES.get(path.substring(path.lastIndexOf('.') + 1)));
   }
 
   /** Reads a resource as text, which must exist. */

@@ -12,22 +12,21 @@ import java.util.Base64;
 final class ConsolePage {
   private static final String IMPORT_MAP = "<script type=\"importmap\">";
 
-  private final byte[] html;
+  private final String text;
   private final String securityPolicy;
 
   ConsolePage(String region, String provider) {
-    var text =
+    text =
         ConsoleFiles.text("index.html")
             .replace("{region}", escape(region))
             .replace("{provider}", escape(provider));
     int start = text.indexOf(IMPORT_MAP) + IMPORT_MAP.length();
     var imports = text.substring(start, text.indexOf("</script>", start));
-    html = text.getBytes(StandardCharsets.UTF_8);
     securityPolicy =
         String.join(
             "; ",
             "default-src 'none'",
-            "script-src 'self' 'sha256-" + hash(imports) + "'",
+            "script-src 'self' " + hashSource(imports),
             "style-src 'self'",
             "img-src 'self' blob:",
             "media-src 'self' blob:",
@@ -40,8 +39,10 @@ final class ConsolePage {
             "trusted-types lit-html coffer-xml");
   }
 
-  byte[] html() {
-    return html;
+  /** The page, which tells the console's scripts whether there is a manual to link to. */
+  byte[] html(boolean hasManual) {
+    return text.replace("data-manual=\"{manual}\"", "data-manual=\"" + hasManual + '"')
+        .getBytes(StandardCharsets.UTF_8);
   }
 
   String securityPolicy() {
@@ -52,8 +53,9 @@ final class ConsolePage {
     return text.replace("&", "&amp;").replace("<", "&lt;").replace("\"", "&quot;");
   }
 
-  private static String hash(String script) {
-    return Base64.getEncoder()
-        .encodeToString(Hashes.sha256().digest(script.getBytes(StandardCharsets.UTF_8)));
+  /** The entry of a Content-Security-Policy that allows this inline script. */
+  static String hashSource(String script) {
+    var hash = Hashes.sha256().digest(script.getBytes(StandardCharsets.UTF_8));
+    return "'sha256-" + Base64.getEncoder().encodeToString(hash) + "'";
   }
 }
