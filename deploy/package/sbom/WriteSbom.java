@@ -26,6 +26,7 @@ final class WriteSbom {
   private static final String RUNTIME = "node/runtime";
   private static final String ROCKSDB = RUNTIME + "/lib/librocksdbjni.so";
   private static final String ISAL = "node/isa-l/libisal.so";
+  private static final String THEME = "manual/assets";
   private static final Pattern CLASSIFIER = Pattern.compile("[?&]classifier=([^&]+)");
   private static final Pattern NATIVE = Pattern.compile(".*\\.(so|dll|dylib|jnilib)");
   private static final Pattern POM = Pattern.compile("META-INF/maven/.*/pom\\.properties");
@@ -46,7 +47,10 @@ final class WriteSbom {
     for (var library : components) {
       locate((ObjectNode) library);
     }
-    var others = Files.exists(folder.resolve(ISAL)) ? List.of(isal(), runtime()) : List.of(runtime());
+    var others =
+        Files.exists(folder.resolve(ISAL))
+            ? List.of(isal(), theme(), runtime())
+            : List.of(theme(), runtime());
     components.addAll(others);
 
     // Maven names the product after the module that packages it.
@@ -125,16 +129,29 @@ final class WriteSbom {
   private ObjectNode isal() throws IOException {
     var file = folder.resolve(ISAL);
     var version = Files.readString(file.resolveSibling("version")).strip();
+    var library = library("generic", "isa-l", version, "BSD-3-Clause");
+    setLocation(library, ISAL);
+    setHash(library, Sha256.of(file));
+    return library;
+  }
+
+  /** The scripts and styles of the manual. */
+  private ObjectNode theme() throws IOException {
+    var version = Files.readString(folder.resolve(THEME + "/version")).strip();
+    var library = library("pypi", "mkdocs-material", version, "MIT");
+    setLocation(library, THEME);
+    return library;
+  }
+
+  private static ObjectNode library(String registry, String name, String version, String license) {
     var library =
         JSON.createObjectNode()
             .put("type", "library")
-            .put("bom-ref", "isa-l")
-            .put("name", "isa-l")
+            .put("bom-ref", name)
+            .put("name", name)
             .put("version", version)
-            .put("purl", "pkg:generic/isa-l@" + version);
-    library.putArray("licenses").addObject().put("expression", "BSD-3-Clause");
-    setLocation(library, ISAL);
-    setHash(library, Sha256.of(file));
+            .put("purl", "pkg:%s/%s@%s".formatted(registry, name, version));
+    library.putArray("licenses").addObject().put("expression", license);
     return library;
   }
 
