@@ -100,20 +100,24 @@ final class ConsoleBrowser implements AutoCloseable {
 
   /** A client with the credentials of root. */
   S3Client s3() {
-    return ofRoot(S3Client.builder());
+    return s3(ConsoleNode.ACCESS_KEY, ConsoleNode.SECRET);
+  }
+
+  S3Client s3(String accessKeyId, String secret) {
+    return client(S3Client.builder(), accessKeyId, secret);
   }
 
   KmsClient kms() {
-    return ofRoot(KmsClient.builder());
+    return client(KmsClient.builder(), ConsoleNode.ACCESS_KEY, ConsoleNode.SECRET);
   }
 
-  private <B extends AwsClientBuilder<B, C>, C> C ofRoot(B builder) {
+  private <B extends AwsClientBuilder<B, C>, C> C client(
+      B builder, String accessKeyId, String secret) {
     return builder
         .endpointOverride(URI.create("http://127.0.0.1:" + endpoint.getPort()))
         .region(Region.US_EAST_1)
         .credentialsProvider(
-            StaticCredentialsProvider.create(
-                AwsBasicCredentials.create(ConsoleNode.ACCESS_KEY, ConsoleNode.SECRET)))
+            StaticCredentialsProvider.create(AwsBasicCredentials.create(accessKeyId, secret)))
         .build();
   }
 

@@ -357,6 +357,20 @@ final class ConsoleIT {
   }
 
   @Test
+  void templatesAndCheckKnowTheKeyOfABucket() {
+    try (var steps = new BucketKeySteps(browser, "console-bob")) {
+      steps.useTemplate("keyed-by-object", false);
+      steps.useTemplate("keyed-by-bucket", true);
+    }
+    // The inline policies of one user have no room for all templates.
+    try (var steps = new BucketKeySteps(browser, "console-carol")) {
+      steps.useTemplateForReading();
+      steps.useTemplateForDirectoryBucket();
+      steps.hearOfTheLimitsOfAYes();
+    }
+  }
+
+  @Test
   void accountsAreManaged() throws Exception {
     var accounts = new AccountsSteps(browser);
     accounts.create();
@@ -367,7 +381,7 @@ final class ConsoleIT {
 
   @Test
   void usersAreManagedAndAudited() throws Exception {
-    var users = new UsersSteps(browser);
+    var users = new UsersSteps(browser, "console-alice");
     users.createWithAccessKey();
     users.allowAndCheck();
     users.beThatUser();

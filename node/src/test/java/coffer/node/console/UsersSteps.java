@@ -7,27 +7,29 @@ import com.microsoft.playwright.options.AriaRole;
 import java.io.IOException;
 import java.util.List;
 import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
 
 /** What people do with users, and how they see what was done. */
 final class UsersSteps {
-  private static final String NAME = "console-alice";
   private static final String READABLE = "for-console-alice";
 
   private final ConsoleBrowser browser;
+  private final String name;
   private String accessKeyId = "";
   private String secret = "";
 
-  UsersSteps(ConsoleBrowser browser) {
+  UsersSteps(ConsoleBrowser browser, String name) {
     this.browser = browser;
+    this.name = name;
   }
 
   void createWithAccessKey() {
     browser.open("users");
     browser.click("Create user");
     var page = browser.page();
-    browser.field("Name").fill(NAME);
+    browser.field("Name").fill(name);
     page.locator("dialog footer button.primary").click();
-    browser.heading(NAME).waitFor();
+    browser.heading(name).waitFor();
     browser.click("Create access key");
     browser.see("It is not shown again.");
     var shown = page.locator("dialog dd .verbatim").allTextContents();
@@ -35,6 +37,11 @@ final class UsersSteps {
     secret = shown.get(1);
     page.locator("dialog footer button").click();
     browser.see("Active");
+  }
+
+  /** A client with the access key of the user. */
+  S3Client s3() {
+    return browser.s3(accessKeyId, secret);
   }
 
   /** What the check said is what happens: the console has no way around a policy. */
@@ -75,7 +82,7 @@ final class UsersSteps {
   /** A policy is written from an example, and answers what the user may do. */
   void allowAndCheck() throws IOException {
     var page = browser.page();
-    check("No, implicitly denied");
+    check("s3:GetObject", READABLE + "/a.txt", "No, implicitly denied");
     browser.click("Create inline policy");
     browser.field("Name").fill("reader");
     page.getByLabel("Template").selectOption("Read a bucket");
@@ -84,17 +91,18 @@ final class UsersSteps {
     browser.picture("policy-template");
     page.locator("dialog footer button.primary").click();
     browser.button("Edit reader").waitFor();
-    check("Yes");
+    check("s3:GetObject", READABLE + "/a.txt", "Yes");
     browser.picture("user");
     assertEquals(List.of(), browser.barriers());
   }
 
-  private void check(String answer) {
+  /** Asks the check on the page of the user, and waits for exactly this answer. */
+  void check(String action, String resource, String answer) {
     var check = browser.page().getByRole(AriaRole.REGION).filter(containing("do this?"));
-    check.getByLabel("Action").fill("s3:GetObject");
-    check.getByPlaceholder("photos/2026/a.jpg, or an ARN").fill(READABLE + "/a.txt");
+    check.getByLabel("Action").fill(action);
+    check.getByPlaceholder("photos/2026/a.jpg, or an ARN").fill(resource);
     check.getByText("Check", new Locator.GetByTextOptions().setExact(true)).click();
-    check.getByText(answer).waitFor();
+    check.getByText(answer, new Locator.GetByTextOptions().setExact(true)).waitFor();
   }
 
   private static Locator.FilterOptions containing(String text) {
@@ -106,7 +114,7 @@ final class UsersSteps {
     browser.open("audit");
     browser.button("CreateUser").first().waitFor();
     browser.picture("audit");
-    browser.open("audit?person=root&about=" + NAME);
+    browser.open("audit?person=root&about=" + name);
     browser.button("CreateAccessKey").waitFor();
     browser.button("CreateUser").click();
     browser.see("iam.amazonaws.com");

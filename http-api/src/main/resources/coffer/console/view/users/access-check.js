@@ -3,7 +3,7 @@
 import {html, nothing} from 'lit';
 import {errorBox} from '../../ui/error.js';
 import {PageElement} from '../../ui/view.js';
-import {decide} from '../decision.js';
+import {decideWithKey} from './key-decision.js';
 
 const ACTIONS = [
   's3:GetObject',
@@ -27,7 +27,7 @@ class AccessCheck extends PageElement {
     super();
     this.arn = '';
     this.name = '';
-    /** @type {Awaited<ReturnType<typeof decide>> | undefined} */
+    /** @type {import('../decision.js').Decision | undefined} */
     this.decision = undefined;
     /** @type {unknown} */
     this.error = undefined;
@@ -41,7 +41,7 @@ class AccessCheck extends PageElement {
     this.decision = undefined;
     this.error = undefined;
     try {
-      this.decision = await decide({
+      this.decision = await decideWithKey({
         arn: this.arn,
         action: String(data.get('action')).trim(),
         resource: resource && arnOf(resource),
@@ -89,9 +89,10 @@ class AccessCheck extends PageElement {
             </strong>
           </div>
         </form>
-        ${errorBox(this.error)}
+        ${decision?.reason ? html`<p class="verbatim plain-text">${decision.reason}</p>` : nothing} ${errorBox(this.error)}
         <p class="faint">
-          The check evaluates identity policies, including those of groups. A bucket policy or key policy can change the result.
+          The check evaluates identity policies, including those of groups, for the action and for the KMS key that the
+          bucket uses by default. A bucket policy or key policy can change the result.
         </p>
       </div>
     </section>`;

@@ -14,17 +14,44 @@ function policy(...statements) {
 
 const LIST = {Action: ['s3:ListBucket', 's3:GetBucketLocation'], Resource: 'arn:aws:s3:::BUCKET'};
 
+const OBJECTS = 'arn:aws:s3:::BUCKET/*';
+const DIRECTORY_BUCKET = 'arn:aws:s3express:*:*:bucket/BUCKET--ZONE--x-s3';
+
+/**
+ * The statement without which objects under a KMS key can be neither read nor written. A bucket's key can change, and
+ * its older objects keep theirs. The statement therefore names no key, but applies only when S3 uses one for this bucket.
+ *
+ * @param {string[]} actions
+ * @param {'s3' | 's3express'} service
+ * @param {string[]} arns what S3 may put into the encryption context: the bucket's ARN with a bucket key, else the object's
+ */
+function keysOfBucket(actions, service, arns) {
+  return {
+    Sid: 'KmsKeysOfThisBucket',
+    Action: actions,
+    Resource: 'arn:aws:kms:*:*:key/*',
+    Condition: {
+      StringLike: {'kms:ViaService': `${service}.*.amazonaws.com`, [`kms:EncryptionContext:aws:${service}:arn`]: arns},
+    },
+  };
+}
+
 /** @type {Record<string, string>} */
 const EXAMPLES = {
-  'Read a bucket': policy(LIST, {Action: 's3:GetObject', Resource: 'arn:aws:s3:::BUCKET/*'}),
-  'Read and write a bucket': policy(LIST, {
-    Action: ['s3:GetObject', 's3:PutObject', 's3:DeleteObject', 's3:AbortMultipartUpload'],
-    Resource: 'arn:aws:s3:::BUCKET/*',
-  }),
-  'Use a directory bucket': policy({
-    Action: 's3express:CreateSession',
-    Resource: 'arn:aws:s3express:*:*:bucket/BUCKET--ZONE--x-s3',
-  }),
+  'Read a bucket': policy(
+    LIST,
+    {Action: 's3:GetObject', Resource: OBJECTS},
+    keysOfBucket(['kms:Decrypt'], 's3', [LIST.Resource, OBJECTS]),
+  ),
+  'Read and write a bucket': policy(
+    LIST,
+    {Action: ['s3:GetObject', 's3:PutObject', 's3:DeleteObject', 's3:AbortMultipartUpload'], Resource: OBJECTS},
+    keysOfBucket(['kms:Decrypt', 'kms:GenerateDataKey'], 's3', [LIST.Resource, OBJECTS]),
+  ),
+  'Use a directory bucket': policy(
+    {Action: 's3express:CreateSession', Resource: DIRECTORY_BUCKET},
+    keysOfBucket(['kms:Decrypt', 'kms:GenerateDataKey'], 's3express', [DIRECTORY_BUCKET]),
+  ),
   'Encrypt and decrypt with a key': policy({
     Action: ['kms:GenerateDataKey', 'kms:Encrypt', 'kms:Decrypt', 'kms:DescribeKey'],
     Resource: 'arn:aws:kms:*:*:key/KEY-ID',
