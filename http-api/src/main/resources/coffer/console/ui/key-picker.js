@@ -7,6 +7,7 @@ import {PageElement} from './view.js';
 /** @typedef {{arn: string, id: string, alias: string}} Key */
 
 const OTHER = 'other';
+const AWS_LABEL = 'AWS KMS key';
 
 /**
  * Property `value`, the ARN; fires `change`. `customerOnly` leaves out the keys of AWS services, and `existingOnly` the
@@ -25,7 +26,7 @@ export class KeyPicker extends PageElement {
   constructor() {
     super();
     this.value = '';
-    this.label = 'AWS KMS key';
+    this.label = AWS_LABEL;
     this.customerOnly = false;
     this.existingOnly = false;
     /** @type {Key[]} */
@@ -84,6 +85,7 @@ export class KeyPicker extends PageElement {
           <option value=${OTHER} ?selected=${this.typed}>Enter a key ARN</option>
         </select>
       </label>
+      ${this.label === AWS_LABEL ? html`<p class="faint">This is a key of Coffer’s own KMS, and stays in Coffer.</p>` : nothing}
       ${this.typed
         ? html`<label class="field">
             <span>Key ARN</span>

@@ -176,6 +176,7 @@ final class BucketsSteps {
   private void changeEncryption(String field, String shown) {
     browser.click("Edit " + ENCRYPTION);
     browser.page().getByLabel(field).click();
+    browser.see("the keys stay in Coffer");
     browser.click("Save changes");
     browser.field(ENCRYPTION).locator("dd:has-text('" + shown + "')").waitFor();
   }

@@ -11,6 +11,8 @@ const TYPES = {
   'aws:kms:dsse': 'Dual-layer server-side encryption with AWS KMS keys (DSSE-KMS)',
 };
 
+const KEYS_STAY = 'The names are those of AWS, but the keys stay in Coffer.';
+
 /**
  * @typedef {object} Encryption
  * @property {keyof typeof TYPES} algorithm
@@ -33,7 +35,7 @@ export function encryptionKind(directory) {
     summary: (/** @type {Encryption} */ {algorithm, key, bucketKey, blocked}) =>
       html`<dl class="facts">
         <dt>Encryption type</dt>
-        <dd>${TYPES[algorithm]}</dd>
+        <dd>${TYPES[algorithm]}<br /><span class="faint">${KEYS_STAY}</span></dd>
         ${algorithm === 'AES256'
           ? nothing
           : html`<dt>Encryption key ARN</dt>
@@ -114,6 +116,7 @@ function form(model, refresh, directory) {
               ${TYPES[type]}
             </label>`,
         )}
+      <p class="faint">${KEYS_STAY}</p>
     </fieldset>
     ${model.algorithm === 'AES256'
       ? nothing
