@@ -10,6 +10,7 @@ import {address, routeOf} from './ui/address.js';
 import {errorBox} from './ui/error.js';
 import './ui/health-banner.js';
 import {icon} from './ui/icons.js';
+import {manualButton, manualLink} from './ui/manual.js';
 import './ui/notify.js';
 import './ui/upload-panel.js';
 import {PageElement, View} from './ui/view.js';
@@ -109,7 +110,12 @@ class Shell extends PageElement {
       </p>
       <sign-in></sign-in>
       <p class="faint">
+        Is this a new store? The root user’s access key is in the file <code>root-credentials</code> in the node’s data
+        folder, unless you set your own at the start.
+      </p>
+      <p class="faint">
         The console keeps only temporary credentials, in this tab, until you sign out.
+        ${manualLink('docs/README.md', 'Read the manual')}
       </p>
     </main>`;
   }
@@ -136,6 +142,7 @@ class Shell extends PageElement {
         </nav>
         <div class="account">
           <span class="who" title=${user.arn}>${user.name}</span>
+          ${manualButton(current.manual ?? 'docs/README.md')}
           <button
             class="quiet"
             title="Theme: ${this.theme}"

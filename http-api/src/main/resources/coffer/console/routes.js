@@ -8,6 +8,7 @@ import {LAB} from './lab.js';
  * @property {string} name the first part of the address behind `#/`
  * @property {string} title
  * @property {import('./ui/icons.js').Icon} icon
+ * @property {string} [manual] the page that explains it, as `manualLink` takes it
  * @property {(parts: string[]) => Promise<string>} open loads the module of the view for the parts of
  *     an address; returns the name of its element
  * @property {() => Promise<boolean>} [offered] whether the navigation shows it to the signed-in user;
@@ -21,6 +22,7 @@ export const SECTIONS = [
     name: 'buckets',
     title: 'Buckets',
     icon: 'bucket',
+    manual: 'docs/guide/console.md#buckets-and-objects',
     open: async ([, bucket]) => {
       if (bucket) {
         await import('./view/bucket.js');
@@ -34,6 +36,7 @@ export const SECTIONS = [
     name: 'jobs',
     title: 'Jobs',
     icon: 'jobs',
+    manual: 'docs/operate/batch.md',
     open: async ([, job]) => {
       if (job) {
         await import('./view/jobs/job.js');
@@ -47,6 +50,7 @@ export const SECTIONS = [
     name: 'keys',
     title: 'Keys',
     icon: 'key',
+    manual: 'docs/guide/encryption.md',
     open: async ([, key]) => {
       if (key) {
         await import('./view/keys/key.js');
@@ -60,6 +64,7 @@ export const SECTIONS = [
     name: 'users',
     title: 'Users',
     icon: 'users',
+    manual: 'docs/operate/users.md',
     open: async ([, kind, name]) => {
       if (kind === 'policy' && name) {
         await import('./view/users/policy.js');
@@ -77,6 +82,7 @@ export const SECTIONS = [
     name: 'accounts',
     title: 'Accounts',
     icon: 'accounts',
+    manual: 'docs/operate/tenants.md',
     offered: async () => (await import('./api/accounts.js')).mayListAccounts(),
     open: async ([, account]) => {
       if (account) {
@@ -91,6 +97,7 @@ export const SECTIONS = [
     name: 'audit',
     title: 'Audit',
     icon: 'audit',
+    manual: 'docs/reference/audit-log.md',
     open: async () => {
       await import('./view/audit.js');
       return 'audit-view';
@@ -100,6 +107,7 @@ export const SECTIONS = [
     name: 'cluster',
     title: 'Cluster',
     icon: 'cluster',
+    manual: 'docs/guide/console.md#health-drives-and-maintenance',
     hidden: () => Boolean(health.refusal),
     open: async () => {
       await import('./view/cluster.js');

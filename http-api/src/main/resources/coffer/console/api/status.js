@@ -141,6 +141,12 @@ export async function readiness() {
   });
 }
 
+/** Whether the node keeps its root key unprotected in the data folder. Fails with ServiceError. */
+export async function isRootKeyBesideData() {
+  const metrics = await (await answer('/-/metrics')).text();
+  return /^coffer_root_key_info\{[^}]*source="generated-file"/m.test(metrics);
+}
+
 /**
  * Requests that were answered since the node started.
  *

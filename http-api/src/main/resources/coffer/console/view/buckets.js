@@ -11,6 +11,7 @@ import {exposureBadge} from '../ui/exposure-badge.js';
 import {bytes, dateTime, number} from '../ui/format.js';
 import {icon} from '../ui/icons.js';
 import '../ui/lost-zones.js';
+import '../ui/root-key-warning.js';
 import {searchField} from '../ui/search.js';
 import '../ui/table.js';
 import {emptyState, View} from '../ui/view.js';
@@ -126,11 +127,12 @@ class BucketsView extends View {
           ? ''
           : this.denied
             ? openForm('Open a bucket', 'Your policies do not let you list all buckets. Enter the name of one that you may use.')
-            : emptyState(
-                'No buckets yet',
-                'Buckets hold your objects, which are files of any size. Everything in them is encrypted.',
-                create,
-              )}`;
+            : html`${emptyState(
+                  'No buckets yet',
+                  'Buckets hold your objects, which are files of any size. Their content is always encrypted.',
+                  create,
+                )}
+                <root-key-warning></root-key-warning>`}`;
   }
 }
 customElements.define('buckets-view', BucketsView);

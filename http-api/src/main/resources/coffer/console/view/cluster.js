@@ -8,6 +8,8 @@ import {messageOf} from '../ui/error.js';
 import {warningBox} from '../ui/fields.js';
 import {bytes, dateTime, milliseconds, number} from '../ui/format.js';
 import {icon} from '../ui/icons.js';
+import {manualLink} from '../ui/manual.js';
+import '../ui/root-key-warning.js';
 import {emptyState, View} from '../ui/view.js';
 import {backlogPanel} from './cluster/backlogs.js';
 import {addDriveButton, driveButtons} from './cluster/drive-actions.js';
@@ -134,6 +136,7 @@ class ClusterView extends View {
     return html`${health.good ? this.allWell(status) : nothing} ${this.conditions(of('ERROR'), 'error')}
     ${this.conditions(of('WARNING', 'UNKNOWN'), 'warning')} ${this.conditions(notes.filter(isRisk), 'warning')}
     ${this.conditions(notes.filter((note) => !isRisk(note)), '')}
+    <root-key-warning></root-key-warning>
     ${slowWarning(this.latency, status)} ${redundancyPanel(status)} ${this.blobs(status)}`;
   }
 
@@ -167,7 +170,7 @@ class ClusterView extends View {
               ({name, summary, next}) =>
                 html`<div class="finding">
                   <p><strong>${summary}</strong> <span class="badge">${name}</span></p>
-                  <p>${next}</p>
+                  <p>${next} ${manualLink(`docs/reference/health.md#${name}`, 'Read about this condition')}</p>
                 </div>`,
             )}
           </div>

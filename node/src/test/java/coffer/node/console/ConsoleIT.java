@@ -30,6 +30,8 @@ import software.amazon.awssdk.services.s3.model.ServerSideEncryptionRule;
 final class ConsoleIT {
   private static final int FIRST_VIEW_BYTES_MAX = 300 * 1024;
 
+  @TempDir static Path manual;
+
   private static FakeSignOnProvider provider;
   private static ConsoleNode node;
   private static ConsoleBrowser browser;
@@ -41,8 +43,9 @@ final class ConsoleIT {
       System.out.println("the console is not tested: no chromium is installed");
       assumeTrue(false, "no chromium is installed");
     }
+    ManualSteps.build(manual);
     provider = new FakeSignOnProvider();
-    node = ConsoleNode.start(SignOnSteps.settings(provider, folder));
+    node = ConsoleNode.start(SignOnSteps.settings(provider, folder), manual);
     SignOnSteps.createRole(provider, node.endpoint());
     // Over plain HTTP, browsers keep much from pages of other hosts than localhost.
     var lan = URI.create("http://coffer.lan:" + node.endpoint().getPort());
@@ -95,6 +98,8 @@ final class ConsoleIT {
   void signingOutForgets() throws Exception {
     browser.click("Sign out");
     browser.button("Sign in").waitFor();
+    browser.see("root-credentials");
+    browser.picture("sign-in");
     browser.signIn(ConsoleNode.ACCESS_KEY, "wrong");
     browser.see("signature");
     browser.see("Check the secret access key.");
@@ -353,6 +358,40 @@ final class ConsoleIT {
       steps.cancelOneAndSeeAnotherFail();
       steps.moveOffAKey(kms);
       steps.retireAKeyThatAwaitsDeletion(kms);
+    }
+  }
+
+  @Test
+  void manualIsLinkedAndSearched() throws Exception {
+    var steps = new ManualSteps(browser, manual);
+    steps.followEachSection();
+    steps.followEachCondition();
+    steps.search(browser.url().resolve("manual/"));
+    steps.search(manual.toUri());
+  }
+
+  @Test
+  void operatorHearsThatTheRootKeyLiesBesideTheData() {
+    var page = browser.page();
+    browser.open("cluster");
+    browser.see(ViewerSteps.ROOT_KEY_WARNING);
+    var empty = new Route.FulfillOptions().setBody("<ListAllMyBucketsResult/>");
+    page.route(
+        url -> URI.create(url).getPath().equals("/"),
+        route -> {
+          if (route.request().method().equals("GET")) {
+            route.fulfill(empty);
+          } else {
+            route.resume();
+          }
+        });
+    try {
+      browser.open("buckets");
+      browser.heading("No buckets yet").waitFor();
+      browser.see(ViewerSteps.ROOT_KEY_WARNING);
+      browser.picture("root-key");
+    } finally {
+      page.unrouteAll();
     }
   }
 

@@ -28,7 +28,10 @@ final class ConsoleNode implements AutoCloseable {
     this.endpoint = endpoint;
   }
 
-  static ConsoleNode start(Path settings) throws IOException {
+  /**
+   * @param manual the folder of the manual that the node serves, which need not exist
+   */
+  static ConsoleNode start(Path settings, Path manual) throws IOException {
     var data = Files.createTempDirectory("coffer-console");
     var launcher = System.getProperty("coffer.checkout") + "/deploy/bin/coffer";
     var command =
@@ -43,6 +46,7 @@ final class ConsoleNode implements AutoCloseable {
             settings.toString());
     var builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().put("COFFER_BUILD", "never");
+    builder.environment().merge("COFFER_JAVA_OPTS", " -Dcoffer.manual=" + manual, String::concat);
 
     builder.environment().put("COFFER_ROOT_ACCESS_KEY_ID", ACCESS_KEY);
     builder.environment().put("COFFER_ROOT_SECRET_ACCESS_KEY", SECRET);

@@ -23,13 +23,15 @@ final class DrivesConsoleIT {
         Files.writeString(
             folder.resolve("coffer.conf"),
             "monitoring.require-authentication = true\ndrives = " + drives.toList());
-    try (var node = ConsoleNode.start(settings);
+    try (var node = ConsoleNode.start(settings, folder.resolve("no-manual"));
         var browser = new ConsoleBrowser(node.endpoint(), chromium.orElseThrow());
         var s3 = browser.s3()) {
       var steps = new DrivesSteps(browser, s3, folder);
       var viewers = new ViewerSteps(browser);
       browser.signIn();
       steps.seeRedundancy();
+      viewers.seeNoLinkWithoutManual();
+      viewers.seeRootKeyWarningOnlyForGeneratedFile();
       viewers.seeWhichDriveIsSlow();
       viewers.hearThatHealthIsUnknown();
       viewers.beBehindProxy();

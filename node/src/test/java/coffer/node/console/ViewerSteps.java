@@ -9,7 +9,42 @@ import java.util.Objects;
 
 /** What different people see of the health of a node whose status needs a signature. */
 record ViewerSteps(ConsoleBrowser browser) {
+  static final String ROOT_KEY_WARNING = "The root key lies beside the data.";
+
   private static final String STATUS = "**/-/status";
+
+  /** The page shows a condition and the warning about the root key, which would both have one. */
+  void seeNoLinkWithoutManual() {
+    browser.see("DRIVES_SHARE_FILE_SYSTEM");
+    browser.see(ROOT_KEY_WARNING);
+    assertEquals(0, browser.page().locator("a[href^='manual']").count());
+  }
+
+  void seeRootKeyWarningOnlyForGeneratedFile() {
+    var page = browser.page();
+    assertEquals(true, warnsOfRootKey());
+    var metrics =
+        new Route.FulfillOptions().setBody("coffer_root_key_info{source=\"key-file\"} 1\n");
+    page.route("**/-/metrics", route -> route.fulfill(metrics));
+    assertEquals(false, warnsOfRootKey());
+    page.unrouteAll();
+  }
+
+  /** Lets a warning of its own finish loading, since its absence cannot be waited for. */
+  private Object warnsOfRootKey() {
+    return browser
+        .page()
+        .evaluate(
+            """
+            async () => {
+              const warning = document.createElement('root-key-warning');
+              document.body.append(warning);
+              await warning.load();
+              warning.remove();
+              return !warning.hidden;
+            }
+            """);
+  }
 
   /** The slow drive comes first, wherever the node lists it. */
   void seeWhichDriveIsSlow() {
@@ -74,6 +109,7 @@ record ViewerSteps(ConsoleBrowser browser) {
     become(iam("Action=CreateAccount&AccountName=tenant"));
     browser.heading("You may not read the status").waitFor();
     assertEquals(0, browser.link("Cluster").count());
+    assertEquals(false, warnsOfRootKey());
     var panels = new Panels(browser);
     panels.inspect("status-closed");
     browser.open("buckets");
