@@ -261,7 +261,7 @@ TASKS = {
        node/object/Rewrapping node/start/ClientServices:review-of-listeners node/start/NodeHolds:*""": {},
     # These touch nothing of an account.
     """worker/Worker node/peer/* node/runtime/* node/bucket/StandaloneBuckets node/start/Announcer:*
-       node/start/NodeSupervisor node/start/StartupFutures
+       node/start/NodeSupervisor node/start/SlowStopLog node/start/StartupFutures
        node/start/ClientServices:reloading-the-TLS-certificate node/start/KeyServices:renewal-of-the-certificate-for-clients
        node/start/FolderWatch:watch-of-the-data-folder node/start/NodeEvents:memory-of-queues
        node/start/Node:watch-of-virtual-threads node/runtime/dispatch/CarrierWatch
