@@ -68,7 +68,9 @@ public final class Watermark implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    force.close();
-    file.close();
+    // The last sync fails on a disk that went read-only, and an open file would keep it mounted.
+    try (file) {
+      force.close();
+    }
   }
 }

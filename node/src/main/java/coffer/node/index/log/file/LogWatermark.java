@@ -78,7 +78,9 @@ public final class LogWatermark implements AutoCloseable {
     synchronized (this) {
       closed = true;
     }
-    force.close();
-    file.close();
+    // The last sync fails on a disk that went read-only, and an open file would keep it mounted.
+    try (file) {
+      force.close();
+    }
   }
 }
