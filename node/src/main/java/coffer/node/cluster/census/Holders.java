@@ -6,6 +6,7 @@ import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.placement.Slot;
+import coffer.node.storage.ChunkStoreException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,8 +20,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One search for the pieces of a group's blobs. It asks the nodes that should have a piece, and the
@@ -42,6 +45,11 @@ public final class Holders {
   private final Set<String> withAbsentDrives = new HashSet<>();
   private final Told told;
   private final Patience patience;
+
+  /**
+   * The piece whose further chunks are not asked for, since each refusal takes several attempts.
+   */
+  private @Nullable Slot lastRefused;
 
   /** What the nodes need not be asked; see {@link Agreements#told}. */
   @FunctionalInterface
@@ -217,10 +225,31 @@ public final class Holders {
                 node -> node.state() != Member.State.JOINING && silent.contains(node.nodeId()));
   }
 
-  /** As {@link NodeCopies#verify}; empty if the node does not answer. */
+  /**
+   * As {@link NodeCopies#verify}; empty if the node does not answer. A node that refuses to read
+   * one piece, as it does for a bad one on a read-only drive, is still asked about the others.
+   */
   public Optional<Boolean> verify(Slot piece, int chunk) throws InterruptedException {
+    if (piece.equals(lastRefused)) {
+      return Optional.empty();
+    }
     var node = map.member(piece.nodeId()).orElseThrow();
-    return answer(node, () -> nodes.verify(node, piece.piece().text(), chunk));
+    return answer(
+        node,
+        () -> nodes.verify(node, piece.piece().text(), chunk),
+        cause -> {
+          if (isRefusal(cause)) {
+            lastRefused = piece;
+            withAbsentDrives.add(node.nodeId());
+          } else {
+            silent.add(node.nodeId());
+          }
+        });
+  }
+
+  private static boolean isRefusal(@Nullable Throwable cause) {
+    return cause instanceof ChunkStoreException
+        || (cause instanceof PeerException peer && peer.kind() == PeerException.Kind.REFUSED);
   }
 
   /** Has the nodes look at these pieces of theirs. */
@@ -235,6 +264,15 @@ public final class Holders {
 
   private <T> Optional<T> answer(Member node, Supplier<CompletionStage<T>> question)
       throws InterruptedException {
+    return answer(node, question, _ -> silent.add(node.nodeId()));
+  }
+
+  /**
+   * @param givenUp gets the cause of the last failure
+   */
+  private <T> Optional<T> answer(
+      Member node, Supplier<CompletionStage<T>> question, Consumer<@Nullable Throwable> givenUp)
+      throws InterruptedException {
     for (int attempt = 1; !silent.contains(node.nodeId()); attempt++) {
       try {
         return Optional.of(patience.await(question.get()));
@@ -245,10 +283,10 @@ public final class Holders {
         if ((timedOut && !patience.outlastsTimeouts())
             || attempt == patience.attempts()
             || !patience.wanted().getAsBoolean()) {
-          silent.add(node.nodeId());
-        } else {
-          Thread.sleep(PAUSE.multipliedBy(attempt));
+          givenUp.accept(failed.getCause());
+          break;
         }
+        Thread.sleep(PAUSE.multipliedBy(attempt));
       }
     }
     return Optional.empty();

@@ -2,12 +2,14 @@ package coffer.node.cluster.census;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.cluster.census.Holding.State;
 import coffer.node.cluster.census.NodeCopies.Held;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.placement.ClusterMap;
+import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.placement.Slot;
@@ -17,14 +19,18 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The state of a blob in a cluster of four nodes. */
 final class HoldersTest {
@@ -47,6 +53,10 @@ final class HoldersTest {
   private final Map<Member, Held> withReadOnlyDrive = new HashMap<>();
   private final List<Member> asked = new ArrayList<>();
   private Consumer<Member> onAsked = node -> {};
+  private Function<String, CompletionStage<Boolean>> onVerify =
+      _ -> {
+        throw new AssertionError("a count reads no data");
+      };
 
   private final class Nodes implements NodeCopies {
     @Override
@@ -72,7 +82,7 @@ final class HoldersTest {
 
     @Override
     public CompletionStage<Boolean> verify(Member node, String blobId, int chunk) {
-      throw new AssertionError("a count reads no data");
+      return onVerify.apply(blobId);
     }
 
     @Override
@@ -85,6 +95,22 @@ final class HoldersTest {
     return new Holders(new Nodes(), REGION, ClusterMap.hashed(members), List.of())
         .of(List.of(BLOB))
         .getFirst();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"REFUSED, true", "UNKNOWN, false"})
+  void nodeThatRefusesOnePieceIsAskedAboutTheNext(PeerException.Kind kind, boolean askedAgain)
+      throws InterruptedException {
+    onVerify =
+        piece ->
+            piece.equals(BLOB)
+                ? CompletableFuture.failedStage(new PeerException(kind, 503, "out of service"))
+                : CompletableFuture.completedStage(true);
+    var holders = new Holders(new Nodes(), REGION, ClusterMap.hashed(members), List.of());
+    assertEquals(Optional.empty(), holders.verify(new Slot(PieceId.parse(BLOB), "a"), 0));
+    var next = new Slot(PieceId.parse("03" + "8".repeat(30)), "a");
+    assertEquals(askedAgain, holders.verify(next, 0).isPresent());
+    assertTrue(holders.anyUnasked(), "the first piece is not known to be lost");
   }
 
   @Test
