@@ -31,7 +31,7 @@ public final class MemoryLocalBlobs implements LocalBlobs {
   /** By piece, a single chunk that is damaged. */
   public final Map<String, Integer> damagedChunks = new ConcurrentHashMap<>();
 
-  /** The cells of shards whose file has lost its footer. Only unchecked ranges of them are read. */
+  /** The cells of shards whose file has lost its footer. They can only be read unchecked. */
   public final Map<String, List<byte[]>> footerless = new ConcurrentHashMap<>();
 
   public final AtomicInteger footerlessReads = new AtomicInteger();
@@ -162,7 +162,7 @@ public final class MemoryLocalBlobs implements LocalBlobs {
 
   @Override
   public CompletionStage<byte[]> read(String blobId, int chunk) {
-    var chunks = blobs.get(blobId);
+    var chunks = blobs.getOrDefault(blobId, footerless.get(blobId));
     return chunks == null || chunk >= chunks.size()
         ? failed(Kind.MISSING)
         : CompletableFuture.completedFuture(chunks.get(chunk).clone());
@@ -175,12 +175,10 @@ public final class MemoryLocalBlobs implements LocalBlobs {
 
   @Override
   public CompletionStage<byte[]> readRange(String blobId, StoredRange range) {
-    var cells = footerless.get(blobId);
-    if (cells == null) {
-      return LocalBlobs.super.readRange(blobId, range);
+    if (footerless.containsKey(blobId)) {
+      footerlessReads.incrementAndGet();
     }
-    footerlessReads.incrementAndGet();
-    return CompletableFuture.completedFuture(range.copyFrom(cells.get(range.firstChunk())));
+    return LocalBlobs.super.readRange(blobId, range);
   }
 
   @Override
@@ -190,7 +188,9 @@ public final class MemoryLocalBlobs implements LocalBlobs {
 
   @Override
   public CompletionStage<byte[]> readVerified(String blobId, int chunk) {
-    return damaged.contains(blobId) || damagedChunks.getOrDefault(blobId, -1) == chunk
+    return damaged.contains(blobId)
+            || footerless.containsKey(blobId)
+            || damagedChunks.getOrDefault(blobId, -1) == chunk
         ? failed(Kind.DAMAGED)
         : read(blobId, chunk);
   }

@@ -129,6 +129,7 @@ final class ChunkSearch {
       next();
     } else if (!pending) {
       unreached.addAll(lookups.failures());
+      suspects.gaveUp();
       fail(unreached.isEmpty() ? StorageFailures.lost() : unavailable());
     } else if (!locating) {
       locating = true;

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The pieces that one reader found missing or damaged. Each is reported to its node once, when
- * other pieces have proved to be good. Safe for use by several threads.
+ * other pieces have proved to be good or the read has failed. Safe for use by several threads.
  */
 final class Suspects {
   private static final Logger LOG = LoggerFactory.getLogger(Suspects.class);
@@ -48,6 +48,22 @@ final class Suspects {
     if (seen.add(placed)) {
       unreported.add(new Suspect(placed, false));
     }
+  }
+
+  /**
+   * No way is left to a chunk. Damaged shards are reported all the same: repair may rescue them,
+   * and checks what it builds against the other shards' sums.
+   */
+  void gaveUp() {
+    List<Suspect> due;
+    synchronized (this) {
+      due =
+          unreported.stream()
+              .filter(suspect -> suspect.damaged && suspect.placed.piece() instanceof PieceId.Shard)
+              .toList();
+      unreported.removeAll(due);
+    }
+    due.forEach(suspect -> reports.report(suspect.placed, Optional.empty()));
   }
 
   /** These sources gave an authentic chunk. */

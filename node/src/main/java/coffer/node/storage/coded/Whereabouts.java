@@ -151,15 +151,25 @@ final class Whereabouts {
     return slots().distinct().filter(slot -> !known.contains(slot)).toList();
   }
 
-  /** Learns of a piece by reading it; fails unless it is there, or certainly gone. */
+  /**
+   * Learns of a piece by reading it; fails unless it is there, or certainly missing. A damaged
+   * piece counts as there: no node lists a file without its footer, but its chunks may be
+   * authentic.
+   */
   CompletionStage<Void> probe(PlacedPiece slot) {
     return Turns.attempt(() -> pieces.readChecked(slot.node(), slot.piece().text(), 0))
-        .thenRun(() -> found(slot))
+        .thenApply(_ -> true)
         .exceptionallyCompose(
             failed ->
                 Pieces.isGone(failed)
-                    ? CompletableFuture.completedFuture(null)
-                    : CompletableFuture.failedFuture(failed));
+                    ? CompletableFuture.completedFuture(Pieces.isDamaged(failed))
+                    : CompletableFuture.failedFuture(failed))
+        .thenAccept(
+            isThere -> {
+              if (isThere) {
+                found(slot);
+              }
+            });
   }
 
   private synchronized void found(PlacedPiece piece) {

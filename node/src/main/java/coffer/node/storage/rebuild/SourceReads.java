@@ -82,17 +82,16 @@ final class SourceReads {
     if (shard == null) {
       return pieces.readChecked(source.node(), source.piece().text(), chunk);
     }
-    // The length of a truncated file no longer tells where its last cell ends.
+    // The file may be truncated or unreadable where it has only padding and the footer.
+    int length = shard.stripes().cellBytes(chunk);
+    int data = length - shard.stripes().paddingBytes(chunk, source.piece().number());
+    if (data == 0) {
+      return CompletableFuture.completedFuture(new byte[length]);
+    }
     long from = (long) chunk * BlobStore.CHUNK_BYTES;
-    var cell = new StoredRange(from, from + shard.stripes().cellBytes(chunk));
-    int padding = shard.stripes().paddingBytes(chunk, source.piece().number());
     return pieces
-        .readRange(source.node(), source.piece().text(), cell)
-        .thenApply(
-            bytes -> {
-              Arrays.fill(bytes, bytes.length - padding, bytes.length, (byte) 0);
-              return bytes;
-            });
+        .readRange(source.node(), source.piece().text(), new StoredRange(from, from + data))
+        .thenApply(bytes -> Arrays.copyOf(bytes, length));
   }
 
   /** The sums in a shard's footer; empty if they cannot be read. */

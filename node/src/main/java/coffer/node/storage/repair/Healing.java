@@ -132,7 +132,8 @@ public final class Healing implements DamageReports, AutoCloseable {
     deletions = new Deletions(parts, confirmation, handler, schedule, clock);
     var rebuilder = new Rebuilder(local, pieces, parts.throttle(), workers, calls::doubt);
     var outcomes = new Outcomes(shortfall, schedule, clock, this::built);
-    var tasks = new Tasks(parts, holders, calls, new ShardRescue(parts, rebuilder, outcomes));
+    var tasks =
+        new Tasks(parts, holders, calls, new ShardRescue(parts, rebuilder, outcomes, clock));
     repairs =
         new Repairs(
             new Repairs.Parts(local, tasks, rebuilder, shortfall, outcomes),

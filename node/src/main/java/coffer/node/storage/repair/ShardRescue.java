@@ -10,9 +10,12 @@ import coffer.node.storage.rebuild.Stock;
 import coffer.node.storage.rebuild.WrongRebuildException;
 import coffer.node.storage.repair.Holders.Located;
 import coffer.node.storage.replica.Pieces;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,15 +29,18 @@ final class ShardRescue {
   private static final Logger LOG = LoggerFactory.getLogger(ShardRescue.class);
   private static final StoredRange FIRST_BYTE = new StoredRange(0, 1);
   private static final int REMEMBERED_MAX = 10_000;
+  private static final Duration RETRY_PAUSE = Duration.ofHours(1);
 
   private final Healing.Parts node;
   private final Rebuilder rebuilder;
   private final Outcomes outcomes;
+  private final InstantSource clock;
 
-  /** The shards whose data has proved damaged too. They are not read again in each comparison. */
-  private final Set<PieceId> beyondRescue = ConcurrentHashMap.newKeySet();
+  /** When a shard whose data seemed damaged too is read again. A read error can pass. */
+  private final Map<PieceId, Instant> retryAt = new ConcurrentHashMap<>();
 
-  ShardRescue(Healing.Parts node, Rebuilder rebuilder, Outcomes outcomes) {
+  ShardRescue(Healing.Parts node, Rebuilder rebuilder, Outcomes outcomes, InstantSource clock) {
+    this.clock = clock;
     this.node = node;
     this.rebuilder = rebuilder;
     this.outcomes = outcomes;
@@ -52,7 +58,8 @@ final class ShardRescue {
   }
 
   private boolean rescue(PieceId.Shard shard, List<Source> sources) throws InterruptedException {
-    if (BlobId.parse(shard.text()).lane() != BlobId.Lane.FILE || beyondRescue.contains(shard)) {
+    if (BlobId.parse(shard.text()).lane() != BlobId.Lane.FILE
+        || clock.instant().isBefore(retryAt.getOrDefault(shard, Instant.MIN))) {
       return false;
     }
     var own = new Source(node.view().self(), shard, 0, 0);
@@ -65,10 +72,13 @@ final class ShardRescue {
     // that has lost it. Without a spare shard, any other bad cell would then lose the blob.
     boolean hasFooter = others.size() < sources.size();
     boolean needed =
-        hasFooter
-            ? !stock.readable() && node.copies().damaged().contains(shard.text())
-            : stock.spare() <= 0 && hasFile(shard);
+        hasFooter ? !stock.readable() && isInService(shard) : stock.spare() <= 0 && hasFile(shard);
     return needed && isBuilt(shard, rebuilder.rescue(own, others));
+  }
+
+  /** A shard on a read-only drive is lacking without being suspected of any damage. */
+  private boolean isInService(PieceId.Shard shard) {
+    return node.local().held(List.of(shard.text())).toCompletableFuture().join()[0] > 0;
   }
 
   private boolean hasFile(PieceId.Shard shard) {
@@ -82,17 +92,17 @@ final class ShardRescue {
   private boolean isBuilt(PieceId.Shard shard, Rebuilder.Outcome outcome) {
     return switch (outcome) {
       case Rebuilder.Built(long bytes) -> {
-        LOG.info("rebuilt shard {} from its own damaged file", shard.text());
+        LOG.info("rebuilt shard {} from its own file", shard.text());
         outcomes.built(shard, bytes);
         yield true;
       }
       case Rebuilder.Failed(var cause, var _) -> {
         LOG.debug("cannot rescue shard {}: {}", shard.text(), Reason.of(cause));
         if (cause instanceof WrongRebuildException || Pieces.isGone(cause)) {
-          if (beyondRescue.size() >= REMEMBERED_MAX) {
-            beyondRescue.clear();
+          if (retryAt.size() >= REMEMBERED_MAX) {
+            retryAt.clear();
           }
-          beyondRescue.add(shard);
+          retryAt.put(shard, clock.instant().plus(RETRY_PAUSE));
         }
         yield false;
       }

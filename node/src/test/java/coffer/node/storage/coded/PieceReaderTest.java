@@ -194,6 +194,24 @@ final class PieceReaderTest {
   }
 
   @Test
+  void shardWithoutItsFooterIsReadWhenNoOtherIsLeft() {
+    var blob = written(LENGTH);
+    IntStream.range(0, 4).forEach(shard -> remove(cluster.shard(blob, shard)));
+    var disk = cluster.node(8).disk;
+    disk.footerless.put(cluster.shard(blob, 8), disk.blobs.remove(cluster.shard(blob, 8)));
+    get(download(blob));
+  }
+
+  @Test
+  void damagedShardIsReportedAlthoughTheDownloadFails() {
+    var blob = written(LENGTH);
+    IntStream.range(0, 4).forEach(shard -> remove(cluster.shard(blob, shard)));
+    damage(cluster.node(8), cluster.shard(blob, 8), 0, false);
+    assertTrue(StorageFailures.isLost(refusal(download(blob))));
+    assertEquals(List.of(cluster.shard(blob, 8)), suspected());
+  }
+
+  @Test
   void nodesOrDrivesThatAreAwayAreNoLoss() {
     var blob = written(LENGTH);
     IntStream.range(0, 4).forEach(shard -> remove(cluster.shard(blob, shard)));

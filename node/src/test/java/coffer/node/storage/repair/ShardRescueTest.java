@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.MemoryLocalBlobs;
 import coffer.node.storage.rebuild.SampleBlob;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +71,31 @@ final class ShardRescueTest {
     } else {
       loseFooter(shard);
     }
+    cluster.settle();
+    cluster.assertInPlace(blob);
+  }
+
+  @Test
+  void shardThatWasCutOffWithinItsPaddingIsRescued() {
+    lose(0);
+    lose(5);
+    var cells = disk(1).blobs.remove(id(1));
+    var cut = Arrays.copyOf(cells.getLast(), cells.getLast().length - 9000);
+    disk(1).footerless.put(id(1), List.of(cells.getFirst(), cut));
+    cluster.settle();
+    cluster.assertInPlace(blob);
+  }
+
+  @Test
+  void shardIsTriedAgainAfterAnHour() {
+    lose(0);
+    lose(1);
+    loseFooter(2);
+    var cell = disk(2).footerless.get(id(2)).getFirst();
+    cell[7] ^= 1;
+    cluster.settle();
+    cell[7] ^= 1;
+    cluster.pass(Duration.ofHours(1));
     cluster.settle();
     cluster.assertInPlace(blob);
   }
