@@ -26,8 +26,7 @@ import picocli.CommandLine.Command;
       "  COFFER_ROOT_ACCESS_KEY_ID, COFFER_ROOT_SECRET_ACCESS_KEY",
       "                       credentials of the root user (default: generated at the first start)",
       "  COFFER_ROOT_PASSPHRASE",
-      "                       passphrase that protects the root key (default: a key file in the"
-          + " data folder)",
+      "                       passphrase that protects the root key (default: a key file)",
       "  COFFER_SEAL_PIN, COFFER_SEAL_TOKEN",
       "                       PIN or token for the setting root-key-seal, if it is not in a file",
       "  COFFER_REGION        the region (default: us-east-1)",
