@@ -137,6 +137,9 @@ final class LauncherIT {
     var variables = builder.environment();
     variables.keySet().removeIf(name -> name.startsWith("AWS_"));
     variables.merge("PATH", BIN.toString(), (others, own) -> own + ":" + others);
+    // The build names this file relative to the module, but the script runs in another folder.
+    variables.computeIfPresent(
+        "COFFER_JAVA_OPTS", (_, all) -> all.replaceAll("-XX:CompilerDirectivesFile=\\S+", ""));
     variables.put("COFFER_BUILD", "never");
     variables.put("COFFER_JAVA_HOME", System.getProperty("java.home"));
     var process = builder.start();
