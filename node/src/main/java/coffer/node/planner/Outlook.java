@@ -3,6 +3,7 @@ package coffer.node.planner;
 import coffer.node.peer.placement.Layout;
 import coffer.node.peer.placement.Partitions;
 import coffer.node.peer.placement.SlotTable;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +26,25 @@ public record Outlook(
     Optional<Survival> shards) {
 
   public static Outlook of(Layout layout, Topology topology) {
+    int needed = needed(layout);
+    var fill = fill(layout, topology);
+    return new Outlook(
+        Math.round(fill.usable),
+        Math.max(0, topology.capacityBytes() - Math.round(fill.usable * fill.load)),
+        (double) bulk(layout).width() / needed,
+        Survival.of(layout.copies(), 1, topology),
+        layout.shards().map(shards -> Survival.of(shards.table(), needed, topology)));
+  }
+
+  /** Only {@link #usableBytes()}, which is much cheaper than the whole outlook. */
+  public static long usableBytes(Layout layout, Topology topology) {
+    return Math.round(fill(layout, topology).usable);
+  }
+
+  /** The bytes of objects that fit, and the bytes on drives for each of them. */
+  private record Fill(double usable, double load) {}
+
+  private static Fill fill(Layout layout, Topology topology) {
     var loads = loads(layout);
     int needed = needed(layout);
     double usable = Double.POSITIVE_INFINITY;
@@ -37,13 +57,7 @@ public record Outlook(
         load += slots / needed;
       }
     }
-    usable = load > 0 ? usable : 0;
-    return new Outlook(
-        Math.round(usable),
-        Math.max(0, topology.capacityBytes() - Math.round(usable * load)),
-        (double) bulk(layout).width() / needed,
-        Survival.of(layout.copies(), 1, topology),
-        layout.shards().map(shards -> Survival.of(shards.table(), needed, topology)));
+    return new Fill(load > 0 ? usable : 0, load);
   }
 
   /** What all blobs survive. */
@@ -63,16 +77,22 @@ public record Outlook(
 
   /** The bytes on each node for each byte of large blobs. */
   static Map<String, Double> loads(Layout layout) {
-    var table = bulk(layout);
-    var slots = new HashMap<String, Double>();
-    for (var spread : table.spreads()) {
-      spread
-          .slots()
-          .forEach(
-              (node, count) ->
-                  slots.merge(node, (double) count * spread.partitions(), Double::sum));
+    return bulk(layout).find(new Loads(needed(layout)));
+  }
+
+  private record Loads(int needed) implements SlotTable.Question<Map<String, Double>> {
+    @Override
+    public Map<String, Double> answer(SlotTable table) {
+      var slots = new HashMap<String, Double>();
+      for (var spread : table.spreads()) {
+        spread
+            .slots()
+            .forEach(
+                (node, count) ->
+                    slots.merge(node, (double) count * spread.partitions(), Double::sum));
+      }
+      slots.replaceAll((_, count) -> count / Partitions.COUNT / needed);
+      return Collections.unmodifiableMap(slots);
     }
-    slots.replaceAll((_, count) -> count / Partitions.COUNT / needed(layout));
-    return slots;
   }
 }

@@ -80,11 +80,12 @@ public record Census(
           map.layout(scope)
               .map(
                   one ->
-                      "layout %d, %d copies%s"
-                          .formatted(
-                              one.version(),
-                              one.copies().width(),
-                              one.code().map(code -> ", " + code).orElse("")));
+                      "layout "
+                          + one.version()
+                          + ", "
+                          + one.copies().width()
+                          + " copies"
+                          + one.code().map(code -> ", " + code).orElse(""));
       return layout.orElse("")
           + scope.among(map.members()).stream()
               .map(Member::nodeId)

@@ -71,7 +71,7 @@ public final class DriveCapacity {
     var shards = layout.get().shards().filter(new SlotMargins(scope, reports)::takes);
     var written = new Layout(layout.get().version(), layout.get().copies(), shards);
     // The planner takes a full drive to have one byte.
-    long free = Outlook.of(written, new Topology(nodes)).usableBytes();
+    long free = Outlook.usableBytes(written, new Topology(nodes));
     return Optional.of(free < BlobStore.CHUNK_BYTES ? 0 : free);
   }
 }

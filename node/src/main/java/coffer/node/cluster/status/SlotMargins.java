@@ -6,9 +6,11 @@ import coffer.node.peer.placement.Layout;
 import coffer.node.peer.placement.Margin;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.placement.Slot;
+import coffer.node.peer.placement.SlotTable;
 import coffer.node.storage.drive.DriveStatus;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,14 +46,14 @@ final class SlotMargins {
    * Whether enough slots are within reach for all new large blobs to be written as these shards.
    */
   boolean takes(Layout.Shards shards) {
-    var drives = stayingDrives();
-    return shards.table().spreads().stream()
-        .allMatch(spread -> isQuorum(spread.within(drives), spread.slots(), shards.code()));
+    return shards
+        .table()
+        .find(inReach(shards.table(), Optional.of(shards.code()), stayingDrives()))
+        .allWritable();
   }
 
   private ToIntFunction<String> stayingDrives() {
-    var drives = new HashMap<String, Integer>();
-    return node -> drives.computeIfAbsent(node, id -> reports.drives(id, DriveReport::stays));
+    return node -> reports.drives(node, DriveReport::stays);
   }
 
   private Margin within(ToIntFunction<String> drives) {
@@ -63,31 +65,34 @@ final class SlotMargins {
               .collect(Collectors.toMap(Slot::nodeId, _ -> 1)),
           1);
     }
-    var margin = Margin.UNLIMITED;
-    for (var spread : layout.get().copies().spreads()) {
-      margin = margin.and(of(spread.within(drives), 1));
-    }
-    for (var shards : layout.get().shards().stream().toList()) {
-      for (var spread : shards.table().spreads()) {
-        var held = spread.within(drives);
-        if (isQuorum(held, spread.slots(), shards.code())) {
-          margin = margin.and(of(held, shards.code().data()));
-        }
-      }
-    }
-    return margin;
+    var copies = layout.get().copies();
+    var margin = copies.find(inReach(copies, Optional.empty(), drives)).margin();
+    return layout
+        .get()
+        .shards()
+        .map(
+            shards ->
+                shards.table().find(inReach(shards.table(), Optional.of(shards.code()), drives)))
+        .map(coded -> margin.and(coded.margin()))
+        .orElse(margin);
   }
 
-  /** Without a quorum for shards, new blobs are written as copies. */
-  private boolean isQuorum(Map<String, Integer> held, Map<String, Integer> slots, Code code) {
-    if (held.equals(slots)) {
-      return true;
+  private SlotsInReach inReach(SlotTable table, Optional<Code> code, ToIntFunction<String> drives) {
+    var usable = new HashMap<>(table.find(new MostSlots()));
+    usable.replaceAll((node, slots) -> Math.min(slots, drives.applyAsInt(node)));
+    return new SlotsInReach(code, usable, zones);
+  }
+
+  /** By node, the most slots that it has for one blob. */
+  private record MostSlots() implements SlotTable.Question<Map<String, Integer>> {
+    @Override
+    public Map<String, Integer> answer(SlotTable table) {
+      var most = new HashMap<String, Integer>();
+      for (var spread : table.spreads()) {
+        spread.slots().forEach((node, count) -> most.merge(node, count, Math::max));
+      }
+      return Map.copyOf(most);
     }
-    var left = of(held, code.data());
-    var all = of(slots, code.data());
-    return left.pieces() > 0
-        && left.nodes() >= Math.min(1, all.nodes())
-        && left.zones() >= Math.min(1, all.zones());
   }
 
   Margin of(Map<String, Integer> held, int needed) {
@@ -102,9 +107,8 @@ final class SlotMargins {
             layout ->
                 Stream.concat(
                     Stream.of(layout.copies()), layout.shards().map(Layout.Shards::table).stream()))
-        .flatMap(table -> table.spreads().stream())
-        .forEach(
-            spread -> spread.slots().forEach((node, count) -> slots.merge(node, count, Math::max)));
+        .map(table -> table.find(new MostSlots()))
+        .forEach(most -> most.forEach((node, count) -> slots.merge(node, count, Math::max)));
     return scope.among(reports.whose(_ -> true)).stream()
         .filter(
             node ->

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -14,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A node for each slot of each partition. A node that has several slots uses a drive for each. */
 public final class SlotTable {
+  /** Several times the number of different questions that one status asks of a table. */
+  private static final int FINDINGS_MAX = 32;
+
   private final List<String> nodes;
   private final int width;
 
@@ -21,6 +25,15 @@ public final class SlotTable {
   private final char[] slots;
 
   private volatile @Nullable List<Spread> spreads;
+  private final Map<Question<?>, Object> findings = new ConcurrentHashMap<>();
+
+  /**
+   * A pure function of a table that walks all its partitions. Implement it with a record of the
+   * function's other arguments, since equal questions share their answer.
+   */
+  public interface Question<T> {
+    T answer(SlotTable table);
+  }
 
   /** So many partitions that have the same number of slots on each node. */
   public record Spread(Map<String, Integer> slots, int partitions) {
@@ -108,6 +121,20 @@ public final class SlotTable {
                           row.getValue()))
               .toList();
       spreads = known;
+    }
+    return known;
+  }
+
+  /** Answers a question, from memory if it was asked lately. The answer must be immutable. */
+  @SuppressWarnings("unchecked") // each value is the answer of its key
+  public <T> T find(Question<T> question) {
+    var known = (T) findings.get(question);
+    if (known == null) {
+      known = question.answer(this);
+      if (findings.size() >= FINDINGS_MAX) {
+        findings.clear();
+      }
+      findings.put(question, known);
     }
     return known;
   }
