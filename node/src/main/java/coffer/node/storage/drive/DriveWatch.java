@@ -40,10 +40,10 @@ final class DriveWatch {
   private volatile Optional<Worker> worker = Optional.empty();
   private final CompletableFuture<Void> finished = new CompletableFuture<>();
   private final AtomicInteger faults = new AtomicInteger();
+  private final ProbeSchedule probes;
 
   private volatile long lookingSince = IDLE;
   private volatile long retryAt;
-  private volatile long probeAt;
   private volatile long servedAt;
   private volatile boolean stopped;
   private volatile boolean adopts;
@@ -54,6 +54,7 @@ final class DriveWatch {
   private String fileSystemName = "";
   private Optional<Finding> probeFault = Optional.empty();
   private long reportedChanges;
+  private long storedBytes;
 
   /** Whether the drive took no writes when it was opened, so that its lock may be a shared one. */
   private boolean openedReadOnly;
@@ -63,6 +64,7 @@ final class DriveWatch {
   DriveWatch(Drive drive, DriveSet set) {
     this.drive = drive;
     this.set = set;
+    probes = new ProbeSchedule(set.timeouts.probe());
   }
 
   /**
@@ -86,8 +88,13 @@ final class DriveWatch {
   }
 
   void probeSoon() {
-    probeAt = 0;
+    probes.force();
     wake();
+  }
+
+  /** Has the drive probed as often as one in use, for the next minutes. */
+  void countAsUsed() {
+    probes.used(set.time());
   }
 
   /** Notes that the store is being closed; a drive that keeps failing is tried ever more rarely. */
@@ -167,6 +174,7 @@ final class DriveWatch {
     } else if (isItself(open == null && adopts)) {
       if (open != null) {
         requireSame(open.store);
+        noteUse(open.store);
         probeIfDue(open.store);
         measure(open, open.store);
         followWriteFault(open);
@@ -245,9 +253,17 @@ final class DriveWatch {
     inode = now;
   }
 
+  /** A file system that has become read-only shows without a write. */
+  private void noteUse(Path store) {
+    long stored = drive.status().storedBytes();
+    if (stored != storedBytes || !Files.isWritable(store)) {
+      countAsUsed();
+    }
+    storedBytes = stored;
+  }
+
   private void probeIfDue(Path store) {
-    if (set.time() >= probeAt || probeFault.isPresent()) {
-      probeAt = set.time() + set.timeouts.probe().toNanos();
+    if (probes.take(set.time()) || probeFault.isPresent()) {
       try {
         set.hardware.probe(drive.folder.path(), store);
         probeFault = Optional.empty();
@@ -259,7 +275,7 @@ final class DriveWatch {
 
   private void open() throws IOException {
     var store = drive.folder.store(drive.known().id());
-    probeAt = 0;
+    probes.force();
     probeIfDue(store);
     written = true;
     if (probeFault.isPresent() && Disk.missingFolder(store).isPresent()) {

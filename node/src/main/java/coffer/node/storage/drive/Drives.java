@@ -112,6 +112,11 @@ public final class Drives implements LocalBlobs, AutoCloseable {
     return set.all().stream().map(Drive::status).toList();
   }
 
+  /** Resumes the trial writes of idle drives, since somebody asks how they are. Never blocks. */
+  public void probeIdleDrives() {
+    set.all().forEach(drive -> drive.watch.countAsUsed());
+  }
+
   /** By id, the drives that hold several pieces of one blob, and how many at most. Never blocks. */
   public Map<String, Integer> piecesOfOneBlob() {
     // With one drive, the node counts as a whole, and no pass would end an entry.
