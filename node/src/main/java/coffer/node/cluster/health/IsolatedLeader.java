@@ -1,6 +1,5 @@
 package coffer.node.cluster.health;
 
-import coffer.node.cluster.status.Reachability;
 import coffer.node.runtime.clock.ConditionTimer;
 import java.time.Duration;
 import java.util.Comparator;
@@ -33,7 +32,7 @@ final class IsolatedLeader {
 
   IsolatedLeader(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
-    isolation = new ConditionTimer(nanoTime, Reachability.TICK, ISOLATION_MAX);
+    isolation = new ConditionTimer(nanoTime, ProgressWatch.TICK, ISOLATION_MAX);
     notBeforeNanos = nanoTime.getAsLong();
   }
 
@@ -53,7 +52,7 @@ final class IsolatedLeader {
         .map(Voter::raftPeer);
   }
 
-  /** To be called at each {@link Reachability#TICK}. */
+  /** To be called at each {@link ProgressWatch#TICK}. */
   boolean shouldHandOver(boolean hasBetterLeader) {
     if (!isolation.hasLasted(hasBetterLeader) || nanoTime.getAsLong() - notBeforeNanos < 0) {
       return false;

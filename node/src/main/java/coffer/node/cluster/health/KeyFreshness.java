@@ -89,7 +89,7 @@ final class KeyFreshness {
   }
 
   /**
-   * To be called at each {@link Reachability#TICK}.
+   * To be called at each {@link ProgressWatch#TICK}.
    *
    * @param replicating whether this node receives the region's entries and can store them
    */

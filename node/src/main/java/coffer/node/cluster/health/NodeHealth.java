@@ -52,6 +52,9 @@ import java.util.function.Supplier;
  * standalone node is a cluster of one. Once it has started, no method but {@link #close} blocks.
  */
 public final class NodeHealth implements AutoCloseable {
+  /** Enough for one scrape of the metrics. A status also has facts that are in no report. */
+  private static final Duration JUDGEMENT_HOLDS = Duration.ofMillis(100);
+
   private final Parts parts;
   private final Optional<Peers> peers;
   private final Optional<Mirrors> mirrors;
@@ -64,6 +67,13 @@ public final class NodeHealth implements AutoCloseable {
   private volatile Supplier<List<TargetBacklog>> backlogs = List::of;
   private volatile Supplier<Optional<PendingDeletions.Dependents>> keyDependents = Optional::empty;
   private volatile Supplier<Optional<TrustHealth>> trust = Optional::empty;
+  private volatile Optional<Judgement> lastJudgement = Optional.empty();
+
+  private record Judgement(Reports reports, ClusterStatus status, long madeNanos) {
+    boolean holdsFor(Reports now) {
+      return System.nanoTime() - madeNanos < JUDGEMENT_HOLDS.toNanos() && reports.equals(now);
+    }
+  }
 
   /**
    * The parts of the node that its health is taken from.
@@ -172,13 +182,23 @@ public final class NodeHealth implements AutoCloseable {
 
   /** Asks all nodes now; for those that take more than a moment, their last answers count. */
   public CompletionStage<ClusterStatus> status() {
+    parts.disk().probeIdleDrives();
     // An overloaded node is late enough with its answer.
     return survey.ask(!local.isOverloaded()).thenApply(this::judge);
   }
 
   /** By the last answers of the nodes, which are seconds old; empty until all have been asked. */
   public Optional<ClusterStatus> recent() {
-    return survey.recent().map(this::judge);
+    return survey.recent().map(this::judgeOnce);
+  }
+
+  private ClusterStatus judgeOnce(Reports reports) {
+    var judgement =
+        lastJudgement
+            .filter(last -> last.holdsFor(reports))
+            .orElseGet(() -> new Judgement(reports, judge(reports), System.nanoTime()));
+    lastJudgement = Optional.of(judgement);
+    return judgement.status();
   }
 
   private ClusterStatus judge(Reports reports) {

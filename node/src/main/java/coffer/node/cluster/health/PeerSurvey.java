@@ -19,6 +19,7 @@ import coffer.node.index.IndexNode;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerHandler;
 import coffer.node.peer.placement.Scope;
+import coffer.worker.Worker;
 import coffer.worker.Workers;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -43,7 +44,9 @@ import java.util.stream.Collectors;
  * silent, one node of each group counts what is left of the blobs.
  */
 final class PeerSurvey implements Survey {
-  private static final Duration TICK = Duration.ofMillis(500);
+  /** The longest pause between two reviews of the census duties. New reports end it sooner. */
+  private static final Duration DUTIES_PAUSE = Duration.ofSeconds(1);
+
   private static final Duration UNMOVED_PAUSE = Duration.ofSeconds(2);
 
   /** Several of Raft's heartbeats. */
@@ -69,8 +72,16 @@ final class PeerSurvey implements Survey {
   private volatile Optional<Supplier<SettingDigests>> settings = Optional.empty();
   private volatile long unmoved = UNCOUNTED;
 
+  /** The reports as they were last judged; empty until all nodes have been asked. */
+  private volatile Optional<Reports> judged = Optional.empty();
+
   /** By node id, the number of its calls at the last tick; for the thread that watches. */
   private final Map<String, Long> callsSeen = new HashMap<>();
+
+  /** The nodes that have called since the reports were last judged; for the same thread. */
+  private final Set<Member> lateCallers = new HashSet<>();
+
+  private long ticks;
 
   private final ExecutorService reporting =
       Executors.newSingleThreadExecutor(
@@ -148,9 +159,19 @@ final class PeerSurvey implements Survey {
 
   private CompletionStage<PeerHandler.Answer> answer(PeerHandler.Call call) {
     progress.onQuestion(call.caller().node(), call.body());
-    return call.path().equals(Reachability.PROBE_FIRST)
-        ? probes.refresh().thenCompose(_ -> own.handle(call))
-        : own.handle(call);
+    if (!call.path().equals(Reachability.PROBE_FIRST)) {
+      return own.answerRoutinely(call.path(), this::isCurrent);
+    }
+    parts.disk().probeIdleDrives();
+    return probes.refresh().thenCompose(_ -> own.handle(call));
+  }
+
+  /** Whether a report has all that failure detection and revoked keys must not wait for. */
+  private boolean isCurrent(NodeStatus report) {
+    var unheard = report.unheard();
+    return unheard != null
+        && reachability.unheard().equals(Set.copyOf(unheard))
+        && progress.hasLatestKeyChange(report);
   }
 
   void watchSettings(Supplier<SettingDigests> source) {
@@ -171,24 +192,34 @@ final class PeerSurvey implements Survey {
     peers.server().register(ClusterStatusSource.PATH, this::answer);
     probes.start();
     local.start(Duration.ofMinutes(10));
-    workers.every(Reachability.TICK, "calling the other nodes", this::watch);
     // It may wait for the index and for locks, unlike the one that watches the other nodes.
-    workers.every(TICK, "watching the health", this::tick);
+    var duties = workers.every(DUTIES_PAUSE, "watching the health", this::reviewDuties);
+    workers.every(Reachability.TICK, "calling the other nodes", () -> watch(duties));
     workers.every(UNMOVED_PAUSE, "counting the blobs to move", this::countUnmoved);
     // The first status loads hundreds of classes, which takes seconds on a busy machine.
     var _ = CompletableFuture.runAsync(() -> StatusPage.json(judge.apply(lastReports())));
   }
 
-  private void watch() {
-    var _ = own.fresh();
+  private void watch(Worker duties) {
+    own.renewUnless(this::isCurrent);
     var callers = index.view().all().stream().filter(this::hasCalled).collect(Collectors.toSet());
     reachability.tick(node -> callers.contains(node) || answersRaft(node), own.last());
+    lateCallers.addAll(callers);
+    if (ticks++ % ProgressWatch.MONITOR_TICKS == 0) {
+      judgeReports();
+      duties.wake();
+    }
+  }
+
+  private void judgeReports() {
     var self = own.last();
     var heard = reachability.heard();
     var reports = reports(self, heard);
     boolean cutOff = isCutOff(self, reports);
-    var linked = callers.stream().filter(peers.calls()::reachable).map(Member::nodeId);
+    var linked = lateCallers.stream().filter(peers.calls()::reachable).map(Member::nodeId);
     progress.tick(reports, linked.collect(Collectors.toSet()), cutOff);
+    lateCallers.clear();
+    judged = heard.unjudged().isEmpty() ? Optional.of(reports) : Optional.empty();
     // Here, so that a node does not turn unready while the other thread waits.
     readiness.ready(!cutOff && Readiness.serves(self.id(), reports, heard.unjudged()));
   }
@@ -232,9 +263,9 @@ final class PeerSurvey implements Survey {
     return recent.of(byNode, own.isStale() ? heard.recency().withSlow(self.id()) : heard.recency());
   }
 
-  private void tick() {
+  private void reviewDuties() {
     var self = own.last().id();
-    var reports = recent();
+    var reports = judged;
     for (var taker : local.takers()) {
       var scope = Scope.parse(taker.group());
       taker.assign(reports.flatMap(all -> CensusDuties.of(self, scope, all, taker.basis())));

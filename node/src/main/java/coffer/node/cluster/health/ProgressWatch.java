@@ -25,6 +25,12 @@ import java.util.function.BooleanSupplier;
  * anyway. It makes no call of its own, and never waits for the disk.
  */
 final class ProgressWatch {
+  /** The number of {@linkplain Reachability#TICK the monitor's ticks} in one of this watch. */
+  static final int MONITOR_TICKS = 2;
+
+  /** The pause between the calls of {@link #tick}. */
+  static final Duration TICK = Reachability.TICK.multipliedBy(MONITOR_TICKS);
+
   /**
    * A little less than the grace of {@link Readiness}, so the status says why a node is unready.
    */
@@ -43,7 +49,7 @@ final class ProgressWatch {
   private final List<ReplicaWatch> replicas;
 
   private final ConditionTimer cutOffTimer =
-      new ConditionTimer(System::nanoTime, Reachability.TICK, CUT_OFF_AFTER);
+      new ConditionTimer(System::nanoTime, TICK, CUT_OFF_AFTER);
   private final Map<String, ConditionTimer> linkTimers = new HashMap<>();
   private volatile boolean lastinglyCutOff;
   private volatile List<String> unlinked = List.of();
@@ -88,7 +94,7 @@ final class ProgressWatch {
 
   private ConditionTimer linkTimer(String nodeId) {
     return linkTimers.computeIfAbsent(
-        nodeId, _ -> new ConditionTimer(System::nanoTime, Reachability.TICK, UNLINKED_AFTER));
+        nodeId, _ -> new ConditionTimer(System::nanoTime, TICK, UNLINKED_AFTER));
   }
 
   Progress progress() {
@@ -119,6 +125,13 @@ final class ProgressWatch {
   private Optional<KeyChange> latestKeyChange() {
     ownKeyChange().ifPresent(keys::learn);
     return keys.latest();
+  }
+
+  /** Whether the report names the latest change of keys, users or policies that is known here. */
+  boolean hasLatestKeyChange(NodeStatus report) {
+    return latestKeyChange()
+        .map(KeyChange::index)
+        .equals(Optional.ofNullable(Progress.of(report).keyChange()).map(KeyChange::index));
   }
 
   /** The body of a status question, for a node that can be called but cannot call. */

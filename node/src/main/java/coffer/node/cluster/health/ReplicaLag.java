@@ -1,6 +1,5 @@
 package coffer.node.cluster.health;
 
-import coffer.node.cluster.status.Reachability;
 import coffer.node.runtime.clock.ConditionTimer;
 import java.time.Duration;
 import java.util.function.LongSupplier;
@@ -17,11 +16,11 @@ final class ReplicaLag {
   private long awaitedIndex;
 
   ReplicaLag(LongSupplier nanoTime) {
-    timer = new ConditionTimer(nanoTime, Reachability.TICK, LAG_MAX);
+    timer = new ConditionTimer(nanoTime, ProgressWatch.TICK, LAG_MAX);
   }
 
   /**
-   * To be called at each {@link Reachability#TICK}.
+   * To be called at each {@link ProgressWatch#TICK}.
    *
    * @param latest the highest index that other replicas are known to have applied
    */

@@ -2,7 +2,6 @@ package coffer.node.cluster.health;
 
 import coffer.node.cluster.status.NodeStatus;
 import coffer.node.cluster.status.Progress;
-import coffer.node.cluster.status.Reachability;
 import coffer.node.cluster.status.Reports;
 import coffer.node.index.IndexNode;
 import coffer.node.index.log.LogPeer;
@@ -31,7 +30,7 @@ final class ReplicaWatch {
   private final ReplicaLag lag = new ReplicaLag(System::nanoTime);
   private final IsolatedLeader isolation = new IsolatedLeader(System::nanoTime);
   private final ConditionTimer silence =
-      new ConditionTimer(System::nanoTime, Reachability.TICK, DETACHED_AFTER);
+      new ConditionTimer(System::nanoTime, ProgressWatch.TICK, DETACHED_AFTER);
   private volatile boolean detached;
   private volatile boolean late;
 
@@ -40,7 +39,7 @@ final class ReplicaWatch {
   }
 
   /**
-   * To be called at each {@link Reachability#TICK}, by one thread. Never blocks.
+   * To be called at each {@link ProgressWatch#TICK}, by one thread. Never blocks.
    *
    * @param unlinked as in {@link Progress}
    */

@@ -77,6 +77,10 @@ public record NodeStatus(
         String name, String leader, long applied, List<String> voters, List<String> listeners) {
       this(name, leader, applied, voters, listeners, List.of(), List.of());
     }
+
+    Group with(List<String> otherListeners) {
+      return new Group(name, leader, applied, voters, otherListeners, diverged, rolledBack);
+    }
   }
 
   public NodeStatus {
@@ -84,6 +88,28 @@ public record NodeStatus(
     groups = List.copyOf(groups);
     disk = disk == null ? DiskRoom.NONE : disk;
     background = background == null ? Background.NONE : background;
+  }
+
+  NodeStatus with(List<Group> otherGroups) {
+    return new NodeStatus(
+        id,
+        missingRuns,
+        healedRuns,
+        unmovedRuns,
+        compared,
+        scrubbedAt,
+        otherGroups,
+        clock,
+        zoneMembers,
+        sealLost,
+        disk,
+        findings,
+        background,
+        level,
+        drives,
+        unheard,
+        overload,
+        peerView);
   }
 
   /** Whether it says that it has a present sign of that node. */

@@ -4,11 +4,14 @@ import coffer.kms.stage.StageFailure;
 import coffer.node.peer.PeerHandler;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * next report. Safe for use by several threads.
  */
 public final class OwnReport implements PeerHandler {
+  /** The age up to which a report is reused: a little less than two ticks of the monitor. */
+  static final Duration REUSED_MAX = Duration.ofMillis(450);
+
   private final Supplier<NodeStatus> source;
   private final Executor thread;
   private final LongSupplier nanoTime;
@@ -26,7 +32,21 @@ public final class OwnReport implements PeerHandler {
   // Guarded by this.
   private @Nullable CompletableFuture<NodeStatus> next;
 
-  private record Built(NodeStatus report, long begunNanos) {}
+  /** A report, with the answers that have been made of it. */
+  private record Built(NodeStatus report, long begunNanos, Map<Boolean, Answer> answers) {
+    Built(NodeStatus report, long begunNanos) {
+      this(report, begunNanos, new ConcurrentHashMap<>());
+    }
+
+    Answer answerTo(String query) {
+      return answers.computeIfAbsent(
+          KnownListeners.areIn(query, report),
+          brief -> {
+            var json = StatusPage.json(brief ? KnownListeners.omit(report) : report);
+            return new Answer.Whole(json.getBytes(StandardCharsets.UTF_8));
+          });
+    }
+  }
 
   /**
    * Builds the first report on the caller's thread.
@@ -46,8 +66,39 @@ public final class OwnReport implements PeerHandler {
 
   /** Whether the last report is as old as that of a slow node. */
   public boolean isStale() {
-    return Duration.ofNanos(nanoTime.getAsLong() - last.begunNanos()).compareTo(Presence.SLOW_AFTER)
-        >= 0;
+    return isOlder(last, Presence.SLOW_AFTER);
+  }
+
+  private boolean isOlder(Built built, Duration age) {
+    return nanoTime.getAsLong() - built.begunNanos() >= age.toNanos();
+  }
+
+  /**
+   * Has a new report built, unless the last one can be reused.
+   *
+   * @param current whether a report still has the news that other nodes must learn at once
+   */
+  public void renewUnless(Predicate<NodeStatus> current) {
+    if (!isReusable(last, current)) {
+      var _ = fresh();
+    }
+  }
+
+  private boolean isReusable(Built built, Predicate<NodeStatus> current) {
+    return !isOlder(built, REUSED_MAX) && current.test(built.report());
+  }
+
+  /**
+   * Answers the question that every node asks each second, with the last report if that can be
+   * reused. So the number of reports that a node builds does not grow with the cluster.
+   *
+   * @param current as for {@link #renewUnless}
+   */
+  public CompletionStage<Answer> answerRoutinely(String query, Predicate<NodeStatus> current) {
+    var built = last;
+    return isReusable(built, current)
+        ? CompletableFuture.completedStage(built.answerTo(query))
+        : answerAfresh(query);
   }
 
   /** A report that is begun after this call. */
@@ -83,9 +134,12 @@ public final class OwnReport implements PeerHandler {
 
   @Override
   public CompletionStage<Answer> handle(Call call) {
+    return answerAfresh("");
+  }
+
+  private CompletionStage<Answer> answerAfresh(String query) {
     return fresh()
-        .<Answer>thenApply(
-            own -> new Answer.Whole(StatusPage.json(own).getBytes(StandardCharsets.UTF_8)))
+        .thenApply(_ -> last.answerTo(query))
         .exceptionallyCompose(
             failed ->
                 StageFailure.cause(failed) instanceof RejectedExecutionException

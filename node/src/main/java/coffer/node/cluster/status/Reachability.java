@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
@@ -137,7 +138,7 @@ public final class Reachability {
     }
     due.forEach(
         member -> {
-          var _ = ask(member, "");
+          var _ = ask(member, false);
         });
   }
 
@@ -158,14 +159,15 @@ public final class Reachability {
   /** Asks all nodes now; completes when those that may answer have answered or failed. */
   public CompletableFuture<Void> askAll() {
     var awaited = new ArrayList<CompletableFuture<Void>>();
-    others().forEach(member -> awaited.add(ask(member, PROBE_FIRST)));
+    others().forEach(member -> awaited.add(ask(member, true)));
     return CompletableFuture.allOf(awaited.toArray(CompletableFuture[]::new));
   }
 
-  private CompletableFuture<Void> ask(Member member, String query) {
+  private CompletableFuture<Void> ask(Member member, boolean probeFirst) {
     Watched node;
     Question question;
     boolean hopeless;
+    Optional<NodeStatus> known;
     synchronized (this) {
       node = watched(member);
       hopeless = node.presence.state(now) == State.DOWN && calls.contact(member) == Contact.SILENT;
@@ -175,11 +177,15 @@ public final class Reachability {
       question = new Question(now, nanoTime.getAsLong(), new CompletableFuture<>());
       node.open.add(question);
       node.latest = question;
+      known = node.presence.report();
     }
+    var query = probeFirst ? PROBE_FIRST : known.map(KnownListeners::query).orElse("");
     var _ =
         calls
             .call(member, ClusterStatusSource.PATH + query, questions.get(), TIMEOUT)
             .thenApply(answer -> StatusPage.parse(answer, NodeStatus.class))
+            .thenApply(
+                report -> known.map(old -> KnownListeners.restore(report, old)).orElse(report))
             .whenComplete(
                 (report, failure) -> {
                   ended(member, node, question, report, failure);

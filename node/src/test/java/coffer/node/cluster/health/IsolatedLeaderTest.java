@@ -3,7 +3,6 @@ package coffer.node.cluster.health;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import coffer.node.cluster.health.IsolatedLeader.Voter;
-import coffer.node.cluster.status.Reachability;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -44,8 +43,8 @@ final class IsolatedLeaderTest {
 
   private int handOvers(int seconds, boolean hasBetterLeader) {
     int count = 0;
-    for (long left = Duration.ofSeconds(seconds).dividedBy(Reachability.TICK); left > 0; left--) {
-      now += Reachability.TICK.toNanos();
+    for (long left = Duration.ofSeconds(seconds).dividedBy(ProgressWatch.TICK); left > 0; left--) {
+      now += ProgressWatch.TICK.toNanos();
       count += leader.shouldHandOver(hasBetterLeader) ? 1 : 0;
     }
     return count;

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.cluster.status.KeyChange;
-import coffer.node.cluster.status.Reachability;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,8 +18,8 @@ final class KeyFreshnessTest {
   private final KeyFreshness keys = new KeyFreshness(() -> applied, () -> now, polls::add);
 
   private void pass(int seconds, Runnable eachTick) {
-    for (long left = Duration.ofSeconds(seconds).dividedBy(Reachability.TICK); left > 0; left--) {
-      now += Reachability.TICK.toNanos();
+    for (long left = Duration.ofSeconds(seconds).dividedBy(ProgressWatch.TICK); left > 0; left--) {
+      now += ProgressWatch.TICK.toNanos();
       keys.tick(replicating);
       eachTick.run();
       var due = List.copyOf(polls);
@@ -44,11 +43,11 @@ final class KeyFreshnessTest {
         60,
         () -> {
           // Eight seconds behind.
-          hear(++applied + 32);
+          hear(++applied + 16);
           assertFalse(keys.isFresh() || keys.isOutdated());
           requests.add(request());
         });
-    assertTrue(requests.subList(0, 200).stream().allMatch(CompletableFuture::resultNow));
+    assertTrue(requests.subList(0, 100).stream().allMatch(CompletableFuture::resultNow));
     assertFalse(requests.getLast().isDone());
   }
 
