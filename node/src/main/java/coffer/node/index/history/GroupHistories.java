@@ -95,6 +95,11 @@ public final class GroupHistories implements PeerHandler, AutoCloseable {
     }
 
     @Override
+    public boolean answers(String peer) {
+      return byRaftPeer.apply(peer).filter(calls::reachable).isPresent();
+    }
+
+    @Override
     public CompletableFuture<Reply> ask(String peer, Inquiry inquiry) {
       var node = byRaftPeer.apply(peer);
       if (node.isEmpty()) {
@@ -151,9 +156,10 @@ public final class GroupHistories implements PeerHandler, AutoCloseable {
     var stopping = new AtomicBoolean();
     Workers.Task tick =
         () -> {
+          history.noteAbsences();
           if (ticks.getAndIncrement() % ROUND_TICKS == 0
               || history.state() != Testimony.State.SOUND) {
-            history.round();
+            history.roundUnlessQuiet();
             history.save();
           }
           if (history.doubts().outvoted() && !stopping.getAndSet(true)) {

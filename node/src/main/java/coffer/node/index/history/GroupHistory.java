@@ -42,6 +42,9 @@ final class GroupHistory implements LogGate {
   /** How long after a start the voters that are starting too are waited for. */
   static final Duration STARTING_MAX = Duration.ofSeconds(10);
 
+  /** The pause between two rounds while nothing happens; less than half of {@link #FRESH}. */
+  static final Duration QUIET_MAX = Duration.ofSeconds(6);
+
   private static final Duration RETRY = Duration.ofMillis(50);
 
   private final String group;
@@ -71,6 +74,11 @@ final class GroupHistory implements LogGate {
 
   /** The commit index of a leader after the rollback; negative until one is heard. */
   private volatile long goal = -1;
+
+  /** Present if the last round found all in order, and no voter has been away since. */
+  private volatile Optional<Agreement> agreement = Optional.empty();
+
+  private record Agreement(LogPosition applied, long atNanos) {}
 
   GroupHistory(
       String group,
@@ -151,6 +159,41 @@ final class GroupHistory implements LogGate {
                     witnessed.held(inquiry.asker()),
                     rows.hashes().upTo(inquiry.applied(), SPANS),
                     witnessed.diverged()));
+  }
+
+  /**
+   * Ends the quiet if a voter does not answer, since it may come back with another disk. To be
+   * called several times a second.
+   */
+  void noteAbsences() {
+    if (agreement.isPresent() && !heard.keySet().stream().allMatch(others::answers)) {
+      agreement = Optional.empty();
+    }
+  }
+
+  /**
+   * Runs a {@link #round}, unless the last one is recent and nothing has happened since. A replica
+   * cannot lose or replace entries while all of them run and no entry is applied. Blocks.
+   */
+  void roundUnlessQuiet() {
+    var applied = rows.applied();
+    boolean quiet =
+        agreement
+            .filter(last -> last.applied().equals(applied) && within(QUIET_MAX, last.atNanos()))
+            .isPresent();
+    if (!quiet || !allAgreeAt(applied)) {
+      long begun = nanoTime.getAsLong();
+      round();
+      agreement = Optional.of(new Agreement(applied, begun)).filter(_ -> allAgreeAt(applied));
+    }
+  }
+
+  private boolean allAgreeAt(LogPosition applied) {
+    return state() == State.SOUND
+        && doubts.equals(Doubts.NONE)
+        && heard.keySet().containsAll(otherVoters())
+        && heard.values().stream()
+            .allMatch(other -> other.state() == State.SOUND && other.applied() == applied.index());
   }
 
   /** Compares this replica with the voters, and with those that have differed. Blocks. */

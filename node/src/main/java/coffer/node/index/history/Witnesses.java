@@ -23,6 +23,9 @@ interface Witnesses {
   /** Whether it is the present replica of another member. */
   boolean has(String peer);
 
+  /** Whether its node answers calls at present, as far as is known without a call. */
+  boolean answers(String peer);
+
   /** Completes within seconds, and never fails. */
   CompletableFuture<Reply> ask(String peer, Inquiry inquiry);
 }

@@ -100,6 +100,11 @@ final class GroupHistoryTest {
     }
 
     @Override
+    public boolean answers(String peer) {
+      return voters.get(peer).absent.isEmpty();
+    }
+
+    @Override
     public synchronized CompletableFuture<Reply> ask(String peer, Inquiry inquiry) {
       asked++;
       var other = voters.get(peer);
@@ -122,6 +127,46 @@ final class GroupHistoryTest {
   @AfterEach
   void stop() {
     voters.values().forEach(voter -> voter.rows.close());
+  }
+
+  /** Returns whether {@code a} has asked anybody. */
+  private boolean aCompares() {
+    a.asked = 0;
+    a.history.noteAbsences();
+    a.history.roundUnlessQuiet();
+    return a.asked > 0;
+  }
+
+  @Test
+  void quietGroupIsComparedRarely() {
+    List.of(a, b, c).forEach(Voter::compared);
+    assertTrue(aCompares());
+    assertFalse(aCompares());
+    now += GroupHistory.QUIET_MAX.toNanos();
+    assertTrue(aCompares());
+    assertFalse(aCompares());
+  }
+
+  @Test
+  void writeEndsTheQuietUntilAllHaveIt() {
+    List.of(a, b, c).forEach(Voter::compared);
+    assertTrue(aCompares());
+    List.of(a, b).forEach(voter -> voter.write(1, 2, "new"));
+    assertTrue(aCompares());
+    assertTrue(aCompares());
+    c.write(1, 2, "new");
+    assertTrue(aCompares());
+    assertFalse(aCompares());
+  }
+
+  @Test
+  void voterThatWasAwayBetweenTwoRoundsEndsTheQuiet() {
+    List.of(a, b, c).forEach(Voter::compared);
+    assertTrue(aCompares());
+    c.absent = Optional.of(Witnesses.Absent.SILENT);
+    a.history.noteAbsences();
+    c.absent = Optional.empty();
+    assertTrue(aCompares());
   }
 
   private void cLosesAWrite() {
