@@ -169,7 +169,8 @@ final class ClusterServices implements AutoCloseable {
             peering::isFenced,
             replicas.getFirst().log(),
             replicas.getLast().log());
-    workers.every(TopologyKeeper.INTERVAL, "checking the replicas", topology::check).quietly();
+    var reviewReplicas = topology.start(workers);
+    events.onMembers(_ -> reviewReplicas.run());
     parts.push(quarantine::close);
     parts.push(healing::close);
     parts.push(health::close);

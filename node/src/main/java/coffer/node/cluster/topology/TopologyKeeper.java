@@ -7,9 +7,11 @@ import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
 import coffer.worker.Worker;
+import coffer.worker.Workers;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,8 +23,8 @@ import org.slf4j.LoggerFactory;
 public final class TopologyKeeper {
   private static final Logger LOG = LoggerFactory.getLogger(TopologyKeeper.class);
 
-  /** The time between two calls of {@link #check}. */
-  public static final Duration INTERVAL = Duration.ofMillis(500);
+  /** A change of the members ends the pause. Elections and silences are seen only after it. */
+  private static final Duration PAUSE = Duration.ofSeconds(1);
 
   private final Members members;
   private final ReplicaChoice choice;
@@ -46,14 +48,24 @@ public final class TopologyKeeper {
     this.zone = zone;
   }
 
-  /** One run of a worker. */
-  public void check() {
-    var self = members.self();
-    if (!members.all().contains(self)) {
-      return;
-    }
-    Worker.survive(() -> check("region", region, answering(members.all())));
-    Worker.survive(() -> check("zone", zone, answering(members.ofZone(self.zone()))));
+  /**
+   * Starts a worker for each group, so that neither waits for the other's change.
+   *
+   * @return what to run when the members have changed; it never blocks
+   */
+  public Runnable start(Workers workers) {
+    var both =
+        List.of(
+            workers.every(
+                PAUSE,
+                "checking the replicas of the region",
+                () -> check("region", region, members::all)),
+            workers.every(
+                PAUSE,
+                "checking the replicas of the zone",
+                () -> check("zone", zone, () -> members.ofZone(members.self().zone()))));
+    both.forEach(Worker::quietly);
+    return () -> both.forEach(Worker::wake);
   }
 
   /** Excludes nodes that are not up yet or never will be, since a group would wait for them. */
@@ -63,11 +75,11 @@ public final class TopologyKeeper {
         .toList();
   }
 
-  private void check(String name, ReplicatedLog log, List<Member> candidates) {
-    if (log.leadership().leader()) {
+  private void check(String name, ReplicatedLog log, Supplier<List<Member>> nodes) {
+    if (log.leadership().leader() && members.all().contains(members.self())) {
       var now = log.members();
       choice
-          .next(members.self(), now, candidates, log.silences())
+          .next(members.self(), now, answering(nodes.get()), log.silences())
           .ifPresent(wished -> change(name, log, now, wished));
     }
   }

@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -51,6 +52,9 @@ final class MembershipChanges {
 
   /** Largest lag, in entries, of a listener that may become a voter. */
   private static final long BEHIND_MAX = 1_000;
+
+  /** Fewer newcomers are added sooner without a step of their own. */
+  private static final int TOGETHER_FROM = 3;
 
   private final RatisMembers members;
   private final RaftServer server;
@@ -147,10 +151,11 @@ final class MembershipChanges {
 
   private void change(LogMembers target, long deadline) throws IOException, InterruptedException {
     var self = server.getId().toString();
-    var before = members.members();
-    var voters = byId(before.voters());
+    var voters = byId(members.members().voters());
     // The first step also updates the addresses of known voters.
     target.voters().forEach(voter -> voters.computeIfPresent(voter.id(), (id, old) -> voter));
+    admitNewcomers(target, voters, deadline);
+    var before = members.members();
     for (var voter : target.voters()) {
       if (!voters.containsKey(voter.id())) {
         voters.put(voter.id(), voter);
@@ -178,6 +183,30 @@ final class MembershipChanges {
           "leadership was transferred to " + heir + ", retry there", false, null);
     }
     set(target.voters(), target.listeners(), deadline);
+  }
+
+  /**
+   * Adds all new replicas as listeners in one step. They then catch up side by side, and serve
+   * while the voters are promoted one by one.
+   */
+  private void admitNewcomers(LogMembers target, Map<String, LogPeer> voters, long deadline)
+      throws IOException, InterruptedException {
+    var listeners = byId(members.members().listeners());
+    int known = listeners.size();
+    Stream.concat(target.voters().stream(), target.listeners().stream())
+        .filter(peer -> !voters.containsKey(peer.id()))
+        .forEach(peer -> listeners.put(peer.id(), peer));
+    if (listeners.size() - known < TOGETHER_FROM) {
+      return;
+    }
+    try {
+      set(voters.values(), listeners.values(), deadline);
+    } catch (ProposalException failed) {
+      // One silent newcomer must not keep the group from getting its other voters.
+      if (failed.maybeApplied()) {
+        throw failed;
+      }
+    }
   }
 
   private void awaitCaughtUp(String id, long deadline) throws IOException, InterruptedException {

@@ -9,6 +9,7 @@ import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
@@ -88,12 +89,13 @@ public final class MutualTlsRpc implements RpcType {
   }
 
   /**
-   * A log appender that waits for its own log's truncation, and polls a follower less often while
-   * that installs a snapshot.
+   * A log appender that waits for its own log's truncation, polls a follower less often while that
+   * installs a snapshot, and sends fewer heartbeats to a listener that has nothing to learn.
    */
   private static final class Appender extends GrpcLogAppender {
     private static final long SNAPSHOT_PAUSE_MS = 50;
     private static final long TRUNCATION_POLL_NANOS = 5_000_000;
+    private static final long LISTENER_EXTRA_MS = 500;
 
     private final GatedServer gates;
 
@@ -119,6 +121,21 @@ public final class MutualTlsRpc implements RpcType {
         LockSupport.parkNanos(TRUNCATION_POLL_NANOS);
       }
       super.run();
+    }
+
+    /** Only voters hold elections, so nothing depends on how soon a listener misses its leader. */
+    @Override
+    public long getHeartbeatWaitTimeMs() {
+      long usual = super.getHeartbeatWaitTimeMs();
+      // Zero is also how Ratis asks for a heartbeat at once.
+      return usual != 0 && isIdleListener() ? usual + LISTENER_EXTRA_MS : usual;
+    }
+
+    private boolean isIdleListener() {
+      var configuration = getServer().getRaftConf();
+      return getFollower().getCommitIndex() + 1 >= getRaftLog().getNextIndex()
+          && configuration.getPeer(getFollowerId(), RaftPeerRole.FOLLOWER) == null
+          && configuration.getPeer(getFollowerId(), RaftPeerRole.LISTENER) != null;
     }
 
     /** Called once per round, by this appender's thread only. */
