@@ -72,7 +72,7 @@ final class ZoneBootstrap {
     var members = survey.members();
     var self = members.self();
     var others = survey.others();
-    var answers = survey.ask(others).join();
+    var answers = survey.round(others);
     rounds = rounds.then(ZoneDecisions.answering(self.nodeId(), answers));
     var zone = others.stream().map(Member::nodeId).collect(Collectors.toSet());
     zone.add(self.nodeId());

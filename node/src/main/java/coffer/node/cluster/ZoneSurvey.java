@@ -19,6 +19,9 @@ record ZoneSurvey(Members members, PeerCalls calls) {
   private static final Logger LOG = LoggerFactory.getLogger(ZoneSurvey.class);
   private static final Duration CALL_TIMEOUT = Duration.ofMillis(800);
 
+  /** A call that times out costs a new handshake, which a starting node can least afford. */
+  private static final Duration ROUND_TIMEOUT = Duration.ofSeconds(3);
+
   List<Member> others() {
     var self = members.self();
     return members.ofZone(self.zone()).stream()
@@ -28,14 +31,23 @@ record ZoneSurvey(Members members, PeerCalls calls) {
 
   /** Completes with the answers that arrive in time. Never fails. */
   CompletableFuture<List<ZoneAnswer>> ask(List<Member> others) {
-    var asked = others.stream().map(this::ask).toList();
+    return ask(others, CALL_TIMEOUT);
+  }
+
+  /** As {@link #ask(List)}, for a round of the bootstrap, on which no request waits. Blocks. */
+  List<ZoneAnswer> round(List<Member> others) {
+    return ask(others, ROUND_TIMEOUT).join();
+  }
+
+  private CompletableFuture<List<ZoneAnswer>> ask(List<Member> others, Duration timeout) {
+    var asked = others.stream().map(other -> ask(other, timeout)).toList();
     return CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new))
         .thenApply(_ -> asked.stream().flatMap(answer -> answer.join().stream()).toList());
   }
 
-  private CompletableFuture<Optional<ZoneAnswer>> ask(Member other) {
+  private CompletableFuture<Optional<ZoneAnswer>> ask(Member other, Duration timeout) {
     return calls
-        .call(other, PATH, new byte[0], CALL_TIMEOUT)
+        .call(other, PATH, new byte[0], timeout)
         .handle((body, _) -> decoded(other, body))
         .toCompletableFuture();
   }

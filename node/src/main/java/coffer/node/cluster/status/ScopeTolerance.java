@@ -315,7 +315,8 @@ final class ScopeTolerance {
         && reports
             .map()
             .member(nodeId)
-            .filter(node -> !NodeConditions.joining(node, reports))
+            // No write needs the zone's Pekko cluster, which a node joins seconds after its start.
+            .filter(node -> node.state() != Member.State.JOINING)
             .filter(node -> !GroupConditions.named(reports, Group::diverged).contains(node))
             .filter(node -> !GroupConditions.named(reports, Group::rolledBack).contains(node))
             .filter(

@@ -1,5 +1,6 @@
 package coffer.node.storage.repair;
 
+import coffer.kms.stage.Backoff;
 import coffer.node.peer.Member;
 import coffer.node.peer.partition.BlobList;
 import coffer.node.peer.partition.Catalogue;
@@ -25,6 +26,10 @@ final class Comparisons {
   /** A survey is repeated only after copying has gone on for so many times as long. */
   private static final int COPYING_PER_SURVEY = 4;
 
+  /** The first comparison of a new or restarted node fails until its rows have caught up. */
+  private static final Backoff AFTER_FAILURE =
+      new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(15));
+
   private final Healing.Parts node;
   private final RepairPass.Parts work;
   private final BlobList list;
@@ -33,6 +38,7 @@ final class Comparisons {
   private final Duration thoroughEvery;
   private Instant thoroughAt = Instant.MIN;
   private boolean incomplete;
+  private int failures;
 
   /** Whether pieces that waited have been forgotten, and not been counted again. */
   private boolean recounting;
@@ -87,12 +93,14 @@ final class Comparisons {
       if (thorough) {
         thoroughAt = Instant.MIN;
         schedule.again();
+        schedule.within(AFTER_FAILURE.pause(failures++));
       } else {
         schedule.soon();
       }
       retry(node.copies().damaged());
       throw failed;
     }
+    failures = 0;
     if (progress() == before) {
       var now = work.clock().instant();
       var rest = Duration.between(begun, now).multipliedBy(REST);
