@@ -1,10 +1,15 @@
 package coffer.node.cli;
 
+import coffer.kms.stage.Reason;
 import coffer.leniency.Strictness;
 import coffer.node.cli.option.FolderOptions;
 import coffer.node.cli.option.LocalOnly;
 import coffer.node.cluster.local.LocalCluster;
 import coffer.node.cluster.local.LocalLayout;
+import coffer.node.cluster.local.Settling;
+import coffer.node.cluster.status.ClusterStatus;
+import coffer.node.cluster.status.Condition;
+import coffer.node.cluster.status.ConditionKind;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.DriveFolders;
 import coffer.node.config.NodeSettings;
@@ -15,8 +20,12 @@ import coffer.node.config.UserPath;
 import coffer.node.start.ClusterFolder;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -82,7 +91,7 @@ final class ClusterCommand {
     }
   }
 
-  @Command(name = "up", description = "Starts all nodes, and waits until they are ready.")
+  @Command(name = "up", description = "Starts all nodes, and waits until the cluster is healthy.")
   static final class Up implements Runnable {
     @Option(
         names = "--zones",
@@ -135,8 +144,18 @@ final class ClusterCommand {
     private void up(LocalCluster cluster, Path data) {
       System.out.println("coffer: starting a cluster in " + data);
       long start = System.nanoTime();
-      cluster.up(new ClusterFolder(System.getenv(), OffsetClock.system()), Strictness.of(strict));
-      long seconds = (System.nanoTime() - start) / 1_000_000_000;
+      Consumer<String> progress =
+          step -> System.err.printf("coffer: %3d s  %s%n", secondsSince(start), step);
+      var commands = new ClusterFolder(System.getenv(), OffsetClock.system());
+      cluster.up(commands, Strictness.of(strict), progress);
+      var first = URI.create(cluster.urls().getFirst());
+      var faults =
+          Settling.await(
+              () -> conditionsAt(first), pause -> LockSupport.parkNanos(pause.toNanos()), progress);
+      long seconds = secondsSince(start);
+      faults.ifPresentOrElse(
+          left -> showHealth(left, progress),
+          () -> progress.accept("the cluster's health is unknown: see coffer cluster status"));
       for (var url : cluster.urls()) {
         System.out.println("coffer ready " + url);
       }
@@ -148,6 +167,28 @@ final class ClusterCommand {
           "coffer: all nodes ready after " + seconds + " s; clients may use any of them");
       System.out.println("  export AWS_ENDPOINT_URL=" + cluster.urls().getFirst());
       System.out.println("  set -a; . " + cluster.rootCredentials() + "; set +a");
+    }
+
+    private static long secondsSince(long nanos) {
+      return Duration.ofNanos(System.nanoTime() - nanos).toSeconds();
+    }
+
+    /** A node that is too busy for its status counts as slow, and is asked again. */
+    private static Optional<List<Condition>> conditionsAt(URI node) {
+      try {
+        return StatusPage.askIfOpen(node, Optional.empty()).map(ClusterStatus::conditions);
+      } catch (StartException unanswered) {
+        var slow = ConditionKind.NODES_SLOW.name();
+        return Optional.of(
+            List.of(new Condition(slow, Condition.Severity.WARNING, 1, Reason.of(unanswered), "")));
+      }
+    }
+
+    private static void showHealth(List<Condition> faults, Consumer<String> progress) {
+      if (faults.isEmpty()) {
+        progress.accept("the cluster is healthy");
+      }
+      faults.forEach(fault -> progress.accept("NOT HEALTHY: " + fault.summary()));
     }
   }
 }

@@ -125,9 +125,10 @@ public final class LocalCluster {
    * Starts all nodes that are not running, and waits until they are ready.
    *
    * @param commands creates the first node's folder and join tokens
+   * @param progress receives a line for each node that has become ready
    * @throws StartException if a node is running in the other mode
    */
-  public void up(Commands commands, Strictness strictness) {
+  public void up(Commands commands, Strictness strictness, Consumer<String> progress) {
     var nodes = nodes();
     var options = strictness == Strictness.STRICT ? List.of("--strict") : List.<String>of();
     try {
@@ -147,12 +148,12 @@ public final class LocalCluster {
       // The nodes of an existing cluster need a quorum to become ready, so that they start
       // together. New nodes, and nodes whose folder was emptied, join afterwards.
       var members = nodes.stream().filter(LocalNode::exists).toList();
-      awaitReady(start(members, options, Optional.empty()));
+      awaitReady(start(members, options, Optional.empty()), progress);
       var joining = nodes.stream().filter(node -> !members.contains(node)).toList();
       if (!joining.isEmpty()) {
         var seed = members.getFirst();
         var token = commands.token(seed.data());
-        awaitReady(start(joining, options, Optional.of(new Joining(seed, token))));
+        awaitReady(start(joining, options, Optional.of(new Joining(seed, token))), progress);
       }
     } catch (IOException failed) {
       throw new UncheckedIOException("cannot start the cluster in " + folder, failed);
@@ -233,7 +234,8 @@ public final class LocalCluster {
     return process;
   }
 
-  private void awaitReady(Map<LocalNode, Process> started) throws IOException {
+  private void awaitReady(Map<LocalNode, Process> started, Consumer<String> progress)
+      throws IOException {
     long deadline = System.nanoTime() + READY_MAX.toNanos();
     for (var entry : started.entrySet()) {
       var node = entry.getKey();
@@ -243,6 +245,7 @@ public final class LocalCluster {
         }
         LockSupport.parkNanos(POLL_INTERVAL.toNanos());
       }
+      progress.accept(folder.relativize(node.data()) + " is ready");
     }
   }
 

@@ -10,6 +10,20 @@ final class LocalJvm {
   /** Small heaps and the collector with the fewest threads, since many nodes share the machine. */
   private static final List<String> CROWDED = List.of("-Xmx256m", "-XX:+UseSerialGC");
 
+  /**
+   * For more nodes than cores, where the compilers would take half of the CPU time of a start. The
+   * nodes do not warm up, nor compile what was hot when the ahead-of-time cache was trained. The
+   * second compiler takes only code that runs twenty times as often as usual, and all long loops.
+   */
+  private static final List<String> LAZY =
+      List.of(
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:-AOTReplayTraining",
+          "-XX:CICompilerCount=2",
+          "-XX:Tier4InvocationThreshold=100000",
+          "-XX:Tier4CompileThreshold=300000",
+          "-Dcoffer.warming-rounds=0");
+
   /** So many nodes run as any other: large uploads keep a small heap collecting garbage. */
   private static final int UNCROWDED_MAX = 3;
 
@@ -31,6 +45,9 @@ final class LocalJvm {
     }
     if (crowded) {
       command.addAll(CROWDED);
+    }
+    if (crowded && nodes > Runtime.getRuntime().availableProcessors()) {
+      command.addAll(LAZY);
     }
     var configured = System.getenv("COFFER_JAVA_OPTS");
     if (configured != null && !configured.isBlank()) {

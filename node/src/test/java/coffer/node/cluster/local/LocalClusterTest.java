@@ -49,7 +49,7 @@ final class LocalClusterTest {
         zone.resolve("node1.log"), wanted == Strictness.STRICT ? "" : LocalCluster.STRICT_LINE);
     var cluster = LocalCluster.in(folder, new LocalLayout(1, 1, 1, 9000));
     var commands = new ClusterFolder(Map.of(), Clock.systemUTC());
-    var refused = assertThrows(StartException.class, () -> cluster.up(commands, wanted));
+    var refused = assertThrows(StartException.class, () -> cluster.up(commands, wanted, _ -> {}));
     assertEquals("run coffer cluster down before you add or drop --strict", refused.getMessage());
   }
 }
