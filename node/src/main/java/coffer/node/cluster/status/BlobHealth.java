@@ -216,12 +216,13 @@ final class BlobHealth {
     if (!stuck.isEmpty()) {
       var absent = DriveConditions.outOfService(stuck, reports);
       return condition.advising(
-          "Repair cannot finish on %s: no drive with room is left for some pieces. %s"
+          "Repair cannot finish on %s: %s."
               .formatted(
                   Reports.names(stuck),
                   absent.isEmpty()
-                      ? "Add drives, or free space."
-                      : "Bring back or replace " + Reports.few(absent) + "."));
+                      ? "too few drives have room. Add drives, or free space"
+                      : "too few drives are in service. Bring back or replace "
+                          + Reports.few(absent)));
     }
     return sum(Census::onSilentNodes) == 0
         ? condition

@@ -116,7 +116,7 @@ final class NodeConditions {
                 damaged,
                 "Damage in %s on %s."
                     .formatted(
-                        StatusText.count(damaged, "copy", "copies"),
+                        StatusText.count(damaged, "copy or shard", "copies or shards"),
                         Reports.names(reports.finding(found -> found.damagedCopies() > 0)))))
         .flatMap(part -> part);
   }
