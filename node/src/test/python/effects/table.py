@@ -237,6 +237,8 @@ TASKS = {
     "http/s3/operation/object/ReencryptObject":
         {WRITES: Proven("s3:UpdateObjectEncryption", "test_reencryption_obeys_each_denial"),
          KEY: Proven("kms:Decrypt", "test_reencryption_obeys_each_denial")},
+    "node/start/NodeDeclarations:declarations":
+        {METADATA: UPKEEP, WRITES: Proven("s3:PutBucketVersioning", "whatTheApiRefusesStopsTheStartWithItsLine")},
     "node/start/NodeJobs:expiry-of-jobs": {DELETES: Excepted("Lifecycle")},
     "node/index/outbox/ReplicatedOutboxes":
         {METADATA: REPORTS, WRITES: Proven("sqs:SendMessage", "test_policy_admits_a_foreign_bucket_and_shuts_it_out_again")},

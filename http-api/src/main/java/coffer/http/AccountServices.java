@@ -4,6 +4,8 @@ import coffer.http.admin.AdminEndpoint;
 import coffer.http.auth.Authentication;
 import coffer.http.console.Console;
 import coffer.http.console.ConsoleRedirect;
+import coffer.http.declared.Declarer;
+import coffer.http.declared.Declarers;
 import coffer.http.error.S3Errors;
 import coffer.http.iam.QueryEndpoint;
 import coffer.http.iam.SignOnEndpoint;
@@ -66,6 +68,10 @@ final class AccountServices {
     query = new QueryEndpoint(authentication, parts.iam(), sts, audit);
     signOn = parts.signOn().map(given -> new SignOnEndpoint(given, sts, audit, parts.clock()));
     provider = parts.signOn().map(SignOnSettings::name).orElse("");
+  }
+
+  Declarers declarers(KeyServiceGateway.Dependencies parts, Declarer.Host host) {
+    return new Declarers(host, kms, parts.iam().directory().binding(), parts.strictness());
   }
 
   /** Handles a request; returns null if it is for S3. */

@@ -9,6 +9,7 @@ import coffer.http.auth.sigv4.SigV4Verifier;
 import coffer.http.batch.JobGateway;
 import coffer.http.control.ControlEndpoint;
 import coffer.http.control.ControlOperations;
+import coffer.http.declared.Declarer;
 import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
 import coffer.http.iam.ServiceRoles;
@@ -292,6 +293,14 @@ public final class Gateway {
         environment.objects(),
         shared.region(),
         shared.strictness());
+  }
+
+  /** Applies declared keys, queues and buckets with the operations of this gateway. */
+  public Declarer declarer(Declarer.Host host) {
+    var shared = dependencies.services();
+    return services
+        .declarers(shared, host)
+        .ofAll(sqs, forJobs().operations(), dependencies.buckets(), shared.region());
   }
 
   private CompletionStage<S3Response> handleForJob(Route route, S3Call call) {

@@ -7,6 +7,7 @@ import coffer.http.auth.Authentication;
 import coffer.http.auth.SessionTickets;
 import coffer.http.auth.admission.Admission;
 import coffer.http.auth.sigv4.SigV4Verifier;
+import coffer.http.declared.Declarer;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.http.iam.SignOnSettings;
@@ -33,6 +34,7 @@ public final class KeyServiceGateway {
   private final AccountServices services;
   private final CountedResponses responses;
   private final Strictness strictness;
+  private final Dependencies parts;
 
   /**
    * The components that the services use.
@@ -61,6 +63,7 @@ public final class KeyServiceGateway {
       AdminApi admin) {}
 
   public KeyServiceGateway(Dependencies parts) {
+    this.parts = parts;
     strictness = parts.strictness();
     responses = new CountedResponses(parts.metrics(), parts.clock());
     services =
@@ -74,6 +77,11 @@ public final class KeyServiceGateway {
                 .with(parts.admission()),
             new AuditRecords(parts.audit(), parts.clock(), parts.region()),
             responses);
+  }
+
+  /** Applies declared keys with the operations of this gateway. */
+  public Declarer declarer(Declarer.Host host) {
+    return services.declarers(parts, host).ofKeys();
   }
 
   /** Handles a request; the stage never fails. */

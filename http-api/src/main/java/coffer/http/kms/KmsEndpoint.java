@@ -73,7 +73,7 @@ public final class KmsEndpoint {
    *
    * @param target the value of {@code X-Amz-Target}
    */
-  CompletionStage<S3Response> answer(String target, byte[] body, KmsCallContext call) {
+  public CompletionStage<S3Response> answer(String target, byte[] body, KmsCallContext call) {
     return started(target, body, call)
         .handle((answer, failure) -> failure == null ? answer : refused(failure))
         .thenApply(response -> response.with("x-amzn-RequestId", call.origin().requestId()));

@@ -140,6 +140,10 @@ final class QueueCalls {
     return new Fields().with("Attributes", shown.isEmpty() ? null : shown);
   }
 
+  Map<String, String> settableAttributes(Queue queue) {
+    return attributes.settable(queue);
+  }
+
   Fields setAttributes(SqsCall call) {
     var given = call.parameters().map("Attributes");
     if (given.isEmpty()) {

@@ -9,8 +9,10 @@ import coffer.http.observe.audit.AuditRecords.ErrorDetails;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
 import coffer.iam.operation.Fields;
+import coffer.store.event.Queue;
 import coffer.store.event.queue.Queues;
 import java.time.InstantSource;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -85,7 +87,13 @@ public final class SqsEndpoint {
             });
   }
 
-  private S3Response answer(S3Request request, Caller caller, byte[] body) {
+  /** The attributes of a queue that a client can change, with their values. */
+  public Map<String, String> settableAttributes(Queue queue) {
+    return queues.settableAttributes(queue);
+  }
+
+  /** Handles an authenticated request. Blocks. */
+  public S3Response answer(S3Request request, Caller caller, byte[] body) {
     var protocol = Protocol.of(request);
     var asked = protocol.read(body);
     var operation = operation(asked.operation());

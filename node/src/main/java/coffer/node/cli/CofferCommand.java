@@ -31,6 +31,7 @@ import picocli.CommandLine.Command;
       "                       PIN or token for the setting root-key-seal, if it is not in a file",
       "  COFFER_REGION        the region (default: us-east-1)",
       "  COFFER_DRIVES        folders of further drives, like --drive, separated by colons",
+      "  COFFER_BUCKETS       buckets to create at the start, separated by commas",
       "  COFFER_DRAIN_DELAY, COFFER_DRAIN_TIMEOUT",
       "                       how long a stopping node accepts, then finishes requests (0s, 10s)",
       "  COFFER_JOIN_TOKEN    same as --token, but not visible in the process list",

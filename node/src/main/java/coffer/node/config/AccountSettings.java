@@ -5,14 +5,9 @@ import coffer.policy.PolicySyntaxException;
 import coffer.store.identity.ConfiguredIdentities.Account;
 import coffer.store.identity.ConfiguredIdentities.Credentials;
 import coffer.store.identity.ConfiguredIdentities.User;
-import com.typesafe.config.ConfigList;
-import com.typesafe.config.ConfigObject;
-import com.typesafe.config.ConfigValue;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The accounts of the configuration file, with their users, keys and policies. */
 final class AccountSettings {
@@ -44,9 +39,13 @@ final class AccountSettings {
 
   static Account account(Setting setting) {
     var account = Section.in(setting, Set.of("id", "keys", "users"));
-    var id = matching(account.require("id"), ACCOUNT_ID, "twelve digits, in quotes");
+    var id = id(account.require("id"));
     var users = account.list("users").stream().map(AccountSettings::user).toList();
     return new Account(id, credentials(account), users);
+  }
+
+  static String id(Setting setting) {
+    return matching(setting, ACCOUNT_ID, "twelve digits, in quotes");
   }
 
   private static User user(Setting setting) {
@@ -88,7 +87,7 @@ final class AccountSettings {
 
   /** Parses a policy, given as an object or as JSON text. */
   private static PolicyDocument policy(String user, Setting setting) {
-    var json = setting.value().unwrapped() instanceof String ? setting.text() : setting.json();
+    var json = setting.document();
     try {
       var document = PolicyDocument.parse(json);
       if (!document.namesNoPrincipals()) {
@@ -99,29 +98,8 @@ final class AccountSettings {
       var message = String.valueOf(wrong.getMessage());
       var unknown = UNKNOWN_FIELD.matcher(message);
       var hint = unknown.find() ? NearestName.hint(unknown.group(1), ELEMENTS) : "";
-      var place =
-          Setting.place(mentioned(setting.value(), message).orElse(setting.value()).origin());
+      var place = setting.placeOf(message);
       throw new StartException(place + ": a policy of user " + user + ": " + message + hint);
     }
-  }
-
-  /** Finds the element that a message refers to: the first whose name or text occurs in it. */
-  private static Optional<ConfigValue> mentioned(ConfigValue element, String message) {
-    return switch (element) {
-      case ConfigObject object ->
-          object.entrySet().stream()
-              .flatMap(
-                  entry ->
-                      message.matches("(?s).*\\b" + Pattern.quote(entry.getKey()) + "\\b.*")
-                          ? Stream.of(entry.getValue())
-                          : mentioned(entry.getValue(), message).stream())
-              .findFirst();
-      case ConfigList list ->
-          list.stream().flatMap(one -> mentioned(one, message).stream()).findFirst();
-      default ->
-          element.unwrapped() instanceof String text && text.length() > 2 && message.contains(text)
-              ? Optional.of(element)
-              : Optional.empty();
-    };
   }
 }

@@ -30,6 +30,7 @@ record Environment(Map<String, String> variables) {
           "COFFER_SEAL_TOKEN",
           "COFFER_REGION",
           DriveFolders.VARIABLE,
+          DeclarationSettings.VARIABLE,
           DrainSettings.DELAY_VARIABLE,
           DrainSettings.TIMEOUT_VARIABLE,
           "COFFER_JOIN_TOKEN",

@@ -1,5 +1,6 @@
 package coffer.node.config;
 
+import coffer.http.declared.Declarations;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -12,10 +13,13 @@ import org.jspecify.annotations.Nullable;
 public final class NodeConfiguration {
   private final NodeSettings settings;
   private final EndpointSettings endpoint;
+  private final Declarations declarations;
 
-  private NodeConfiguration(NodeSettings settings, EndpointSettings endpoint) {
+  private NodeConfiguration(
+      NodeSettings settings, EndpointSettings endpoint, Declarations declarations) {
     this.settings = settings;
     this.endpoint = endpoint;
+    this.declarations = declarations;
   }
 
   /**
@@ -27,13 +31,16 @@ public final class NodeConfiguration {
   public static NodeConfiguration of(NodeOptions options, Map<String, String> variables) {
     var environment = Environment.of(variables);
     var file = SettingsFile.read(options.config());
+    var settings = NodeSettings.of(options, file, environment);
     return new NodeConfiguration(
-        NodeSettings.of(options, file, environment), EndpointSettings.of(file, environment));
+        settings,
+        EndpointSettings.of(file, environment),
+        DeclarationSettings.of(file, environment, settings));
   }
 
   /** Returns these settings with the defaults of all newer ones. */
   public static NodeConfiguration of(NodeSettings settings) {
-    return new NodeConfiguration(settings, EndpointSettings.DEFAULT);
+    return new NodeConfiguration(settings, EndpointSettings.DEFAULT, Declarations.NONE);
   }
 
   public NodeSettings settings() {
@@ -45,20 +52,26 @@ public final class NodeConfiguration {
     return endpoint;
   }
 
+  /** This method and its result are not part of the Java API. */
+  public Declarations declarations() {
+    return declarations;
+  }
+
   /** Replaces the {@link NodeSettings}, and keeps the newer settings. */
   public NodeConfiguration with(NodeSettings other) {
-    return new NodeConfiguration(other, endpoint);
+    return new NodeConfiguration(other, endpoint, declarations);
   }
 
   @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof NodeConfiguration that
         && settings.equals(that.settings)
-        && endpoint.equals(that.endpoint);
+        && endpoint.equals(that.endpoint)
+        && declarations.equals(that.declarations);
   }
 
   @Override
   public int hashCode() {
-    return Objects.hash(settings, endpoint);
+    return Objects.hash(settings, endpoint, declarations);
   }
 }

@@ -2,6 +2,8 @@ package coffer.node.config;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigList;
+import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValue;
@@ -10,7 +12,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A value of the configuration file or the environment. Errors name its place, its name, the value
@@ -45,6 +49,31 @@ record Setting(String name, ConfigValue value) {
 
   String place() {
     return value.origin().description().equals(ENVIRONMENT) ? ENVIRONMENT : place(value.origin());
+  }
+
+  /** Returns the place of the element within this value that a message refers to. */
+  String placeOf(String message) {
+    return place(mentioned(value, message).orElse(value).origin());
+  }
+
+  /** Finds the element that a message refers to: the first whose name or text occurs in it. */
+  private static Optional<ConfigValue> mentioned(ConfigValue element, String message) {
+    return switch (element) {
+      case ConfigObject object ->
+          object.entrySet().stream()
+              .flatMap(
+                  entry ->
+                      message.matches("(?s).*\\b" + Pattern.quote(entry.getKey()) + "\\b.*")
+                          ? Stream.of(entry.getValue())
+                          : mentioned(entry.getValue(), message).stream())
+              .findFirst();
+      case ConfigList list ->
+          list.stream().flatMap(one -> mentioned(one, message).stream()).findFirst();
+      default ->
+          element.unwrapped() instanceof String text && text.length() > 2 && message.contains(text)
+              ? Optional.of(element)
+              : Optional.empty();
+    };
   }
 
   /**
@@ -186,6 +215,11 @@ record Setting(String name, ConfigValue value) {
   /** Wraps the value, since the library converts only values of a {@link Config}. */
   private Config wrapped() {
     return value.atKey(KEY);
+  }
+
+  /** Returns the JSON of a document that is given as an object or as text. */
+  String document() {
+    return value.unwrapped() instanceof String ? text() : json();
   }
 
   /** Returns the value as JSON on one line. */

@@ -67,6 +67,9 @@ final class SettingsFile {
           MonitoringSettings.GROUP,
           "lifecycle",
           "file-systems",
+          DeclarationSettings.KEYS,
+          DeclarationSettings.QUEUES,
+          DeclarationSettings.BUCKETS,
           "accounts");
 
   private static final List<String> TEXTS =

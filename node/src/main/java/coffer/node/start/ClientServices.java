@@ -98,6 +98,7 @@ final class ClientServices {
   private final Pacing pacing;
   private final BooleanSupplier ready;
   private final BiConsumer<String, AutoCloseable> stopWith;
+  private final NodeDeclarations declarations;
   private final LockedObjectKeys lockedObjectKeys = new LockedObjectKeys();
 
   /**
@@ -115,8 +116,14 @@ final class ClientServices {
     this.clock = clock;
     this.base = base;
     this.pacing = pacing;
-    this.ready = ready;
+    this.declarations =
+        new NodeDeclarations(configuration.declarations(), base, settings.zone(), this::zones);
+    this.ready = () -> ready.getAsBoolean() && declarations.inPlace();
     this.stopWith = stopWith;
+  }
+
+  NodeDeclarations declarations() {
+    return declarations;
   }
 
   /** Builds the gateway and starts listening; returns the port. */
@@ -175,9 +182,9 @@ final class ClientServices {
     if (!settings.s3() && base.others().isEmpty()) {
       keys.addTo(base.workers().group());
       rekey.serve(Optional.empty());
-      int port =
-          keys.listen(
-              new KeyServiceGateway(keys.dependencies())::handle, Optional.of(trace), drain);
+      var gateway = new KeyServiceGateway(keys.dependencies());
+      declarations.start(folder.nodeId(), keys.accounts()::ids, gateway::declarer, stopWith);
+      int port = keys.listen(gateway::handle, Optional.of(trace), drain);
       EndpointRoutes.addTo(admin, settings.withPort(port), keys.dependencies().ready());
       NodeAdmin.serve(admin, folder.path(), base, stopWith);
       return port;
@@ -301,6 +308,7 @@ final class ClientServices {
     } else {
       deliveries.inventory(keys.accounts()::ids);
     }
+    declarations.start(folder.nodeId(), keys.accounts()::ids, gateway::declarer, stopWith);
     // Other nodes of the cluster may have S3, and this one their objects.
     int port =
         keys.listen(

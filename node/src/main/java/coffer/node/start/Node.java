@@ -71,6 +71,7 @@ public final class Node implements AutoCloseable {
   private volatile boolean leavingHome;
   private boolean several;
   private Optional<FolderWatch> watch = Optional.empty();
+  private Optional<NodeDeclarations> declarations = Optional.empty();
   private Optional<String> store = Optional.empty();
 
   /** The drives by which the next start finds the mirrors, if the data folder has gone. */
@@ -191,6 +192,10 @@ public final class Node implements AutoCloseable {
     return workers.status();
   }
 
+  NodeDeclarations declarations() {
+    return declarations.orElseThrow();
+  }
+
   boolean isStandalone() {
     return !several;
   }
@@ -301,10 +306,11 @@ public final class Node implements AutoCloseable {
       stopWith("list of the drives", () -> lastDrives = inService(base.disk()));
     }
     base.others().ifPresent(others -> stopWith("new leadership", () -> resignAgain(others)));
-    var port =
+    var services =
         new ClientServices(
-                configuration.with(settings), clock, base, pacing, () -> ready, this::stopWith)
-            .serve(folder, rootKey, credentials, mirrors, drain);
+            configuration.with(settings), clock, base, pacing, () -> ready, this::stopWith);
+    declarations = Optional.of(services.declarations());
+    var port = services.serve(folder, rootKey, credentials, mirrors, drain);
     base.others().ifPresent(others -> others.listensAt(port));
     var backups = NodeBackups.start(settings, folder, base, rootKey, kept);
     stopWith("backups", backups);
@@ -329,6 +335,9 @@ public final class Node implements AutoCloseable {
       StartupFutures.ASIDE.execute(JitWarmup::run);
     }
     base.others().ifPresent(others -> others.awaitLeader(() -> restarting));
+    if (several) {
+      declarations().await(() -> restarting);
+    }
     return new Started(
         this,
         port,

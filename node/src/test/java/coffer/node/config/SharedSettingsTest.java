@@ -47,6 +47,8 @@ final class SharedSettingsTest {
           "strict",
           "the join itself fails with another cluster or root key",
           "cluster-id root-key-file root-key-seal",
+          "it is applied to the store, and a node warns of what differs",
+          "buckets kms-keys queues",
           "it describes the machine",
           "data drives zone file-systems index-cache kept-log-size",
           "it describes how clients reach this node",
