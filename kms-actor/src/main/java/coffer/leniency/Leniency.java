@@ -52,6 +52,22 @@ public enum Leniency {
       "DeleteObjects with a key that has only white space",
       "It deletes that object like any other.",
       "`400 InvalidRequest`, and no object is deleted. Use DeleteObject for that key."),
+  BULK_DELETION_OF_CONTROL_CHARACTER(
+      Area.DIRECTORY_BUCKETS,
+      "DeleteObjects with a key that has a control character other than tab, line feed and"
+          + " carriage return",
+      "It deletes that object like any other.",
+      "`400 InvalidRequest`, and no object is deleted. Use DeleteObject for that key."),
+  ENCODING_OF_COPY_OR_UPLOAD(
+      Area.DIRECTORY_BUCKETS,
+      "`Content-Encoding` other than `aws-chunked` in CopyObject and CreateMultipartUpload",
+      "It is accepted, as in a general purpose bucket.",
+      "`501 NotImplemented`"),
+  EXPRESS_OPERATIONS_IN_LOCAL_ZONE(
+      Area.DIRECTORY_BUCKETS,
+      "RenameObject and appends in a bucket whose location type is `LocalZone`",
+      "They work as in any directory bucket.",
+      "`501 NotImplemented`. Only the storage class `EXPRESS_ONEZONE` has them."),
 
   // Encryption
 

@@ -325,6 +325,76 @@ final class StrictModeIT {
     }
   }
 
+  @BothModes(Leniency.BULK_DELETION_OF_CONTROL_CHARACTER)
+  void controlCharacterFailsTheWholeDeletion(Strictness mode) {
+    try (var s3 = server(mode).s3()) {
+      var bucket = DirectoryBuckets.create(s3, "control");
+      var keys = List.of("with\ttab", "with\u007f");
+      keys.forEach(key -> UserClients.put(s3, bucket, key));
+      var objects = keys.stream().map(key -> ObjectIdentifier.builder().key(key).build()).toList();
+      assertRefusedIfStrict(
+          mode,
+          "400 InvalidRequest",
+          () -> s3.deleteObjects(all -> all.bucket(bucket).delete(its -> its.objects(objects))));
+      int left = s3.listObjectsV2(list -> list.bucket(bucket)).keyCount();
+      assertEquals(mode == Strictness.STRICT ? 2 : 0, left);
+      s3.deleteObjects(all -> all.bucket(bucket).delete(its -> its.objects(objects.getFirst())));
+    }
+  }
+
+  @BothModes(Leniency.ENCODING_OF_COPY_OR_UPLOAD)
+  void copiesAndUploadsHaveNoContentEncoding(Strictness mode) {
+    try (var s3 = server(mode).s3()) {
+      var bucket = DirectoryBuckets.create(s3, "encoding");
+      UserClients.put(s3, bucket, "a");
+      s3.createMultipartUpload(one -> one.bucket(bucket).key("b").contentEncoding("aws-chunked"));
+      assertRefusedIfStrict(
+          mode,
+          "501 NotImplemented",
+          () ->
+              s3.createMultipartUpload(one -> one.bucket(bucket).key("b").contentEncoding("gzip")));
+      assertRefusedIfStrict(
+          mode,
+          "501 NotImplemented",
+          () ->
+              s3.copyObject(
+                  copy ->
+                      copy.sourceBucket(bucket)
+                          .sourceKey("a")
+                          .destinationBucket(bucket)
+                          .destinationKey("c")
+                          .metadataDirective("REPLACE")
+                          .contentEncoding("gzip")));
+    }
+  }
+
+  @BothModes(Leniency.EXPRESS_OPERATIONS_IN_LOCAL_ZONE)
+  void localZonesHaveNoRenamesOrAppends(Strictness mode) {
+    try (var s3 = server(mode).s3()) {
+      var bucket = DirectoryBuckets.name("local");
+      s3.createBucket(
+          create ->
+              create
+                  .bucket(bucket)
+                  .createBucketConfiguration(
+                      its ->
+                          its.location(at -> at.type("LocalZone").name("zone1-az1"))
+                              .bucket(
+                                  kind ->
+                                      kind.type("Directory").dataRedundancy("SingleLocalZone"))));
+      var data = RequestBody.fromString("data");
+      s3.putObject(put -> put.bucket(bucket).key("a"), data);
+      assertRefusedIfStrict(
+          mode,
+          "501 NotImplemented",
+          () -> s3.putObject(put -> put.bucket(bucket).key("a").writeOffsetBytes(4L), data));
+      assertRefusedIfStrict(
+          mode,
+          "501 NotImplemented",
+          () -> s3.renameObject(rename -> rename.bucket(bucket).renameSource("a").key("b")));
+    }
+  }
+
   @BothModes(Leniency.SSE_C_IN_NEW_BUCKET)
   void newBucketBlocksCustomerKeysUntilTheyAreAllowed(Strictness mode) throws Exception {
     assertEquals(200, asRoot(mode, "s3", "PUT", "/customer", Map.of(), "").statusCode());

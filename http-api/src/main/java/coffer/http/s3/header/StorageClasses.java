@@ -69,9 +69,11 @@ public final class StorageClasses {
     return Optional.of(of(bucket, stored)).filter(name -> !name.equals(STANDARD));
   }
 
+  public static boolean isInLocalZone(Bucket bucket) {
+    return bucket.locationType().filter("LocalZone"::equals).isPresent();
+  }
+
   private static String ofDirectory(Bucket bucket) {
-    return bucket.locationType().filter("LocalZone"::equals).isPresent()
-        ? "ONEZONE_IA"
-        : "EXPRESS_ONEZONE";
+    return isInLocalZone(bucket) ? "ONEZONE_IA" : "EXPRESS_ONEZONE";
   }
 }

@@ -105,6 +105,7 @@ public final class CopyObject implements S3Operation {
     var headers = call.request().headers();
     var key = ObjectKeys.of(call.request());
     UnsupportedObjectHeaders.check(bucket, headers);
+    UnsupportedObjectHeaders.contentEncoding(call, bucket);
     var condition = WriteConditions.ofPut(headers);
     var algorithm = ChecksumHeaders.algorithm(headers);
     var directive = Directive.of(headers);

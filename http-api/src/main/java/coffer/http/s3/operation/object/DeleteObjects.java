@@ -88,7 +88,18 @@ public final class DeleteObjects implements S3Operation {
           S3Error.InvalidRequest,
           "In a directory bucket, DeleteObjects does not support keys that have only white space.");
     }
+    if (bucket.kind() == BucketKind.DIRECTORY
+        && request.entries().stream().anyMatch(entry -> hasControlCharacter(entry.key()))) {
+      call.require(
+          Leniency.BULK_DELETION_OF_CONTROL_CHARACTER,
+          S3Error.InvalidRequest,
+          "In a directory bucket, DeleteObjects does not support keys with control characters.");
+    }
     return request;
+  }
+
+  private static boolean hasControlCharacter(String key) {
+    return key.chars().anyMatch(one -> Character.isISOControl(one) && "\t\n\r".indexOf(one) < 0);
   }
 
   /** Requires a checksum of the request body, as the API does. */

@@ -93,6 +93,9 @@ public final class PutObject implements S3Operation {
   private CompletionStage<S3Response> store(S3Call call, Bucket bucket) {
     var headers = call.request().headers();
     var plan = Parameters.of(bucket, ObjectKeys.of(call.request()), headers);
+    if (plan.offset().isPresent()) {
+      UnsupportedObjectHeaders.requireExpress(call, bucket, "appending to objects");
+    }
     RequestTags.authorize(access, call, bucket, plan.key());
     var owned = RequestAcl.add(access, call, bucket, plan.key(), plan.headers());
     var dated = RequestProvenance.add(access, call, bucket, plan.key(), clock, owned);

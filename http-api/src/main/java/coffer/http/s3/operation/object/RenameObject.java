@@ -78,6 +78,7 @@ public final class RenameObject implements S3Operation {
             bucket -> {
               var request = call.request();
               var rename = rename(bucket, ObjectKeys.of(request), request.headers());
+              UnsupportedObjectHeaders.requireExpress(call, bucket, "RenameObject");
               if (rename.sourceKey().endsWith("/") || rename.key().endsWith("/")) {
                 call.require(
                     Leniency.RENAME_OF_FOLDER_KEY,

@@ -1,9 +1,13 @@
 package coffer.http.s3.operation.object;
 
+import coffer.http.auth.S3Call;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.http.s3.acl.RequestedAcl;
+import coffer.http.s3.header.ObjectHeaders;
+import coffer.http.s3.header.StorageClasses;
 import coffer.http.wire.Headers;
+import coffer.leniency.Leniency;
 import coffer.store.acl.ObjectOwnership;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
@@ -46,6 +50,29 @@ public final class UnsupportedObjectHeaders {
         }
         refuseAll(headers, ObjectLock.PREFIX + "event-hold", "event holds of Object Lock");
       }
+    }
+  }
+
+  /** Checks the {@code Content-Encoding} of CopyObject and CreateMultipartUpload. */
+  public static void contentEncoding(S3Call call, Bucket bucket) {
+    if (bucket.kind() == BucketKind.DIRECTORY
+        && !ObjectHeaders.contentEncoding(call.request().headers().all("content-encoding"))
+            .isEmpty()) {
+      call.require(
+          Leniency.ENCODING_OF_COPY_OR_UPLOAD,
+          S3Error.NotImplemented,
+          "This bucket does not support a Content-Encoding other than aws-chunked in this"
+              + " operation.");
+    }
+  }
+
+  /** Checks that a directory bucket has the storage class that renames and appends need. */
+  static void requireExpress(S3Call call, Bucket bucket, String feature) {
+    if (StorageClasses.isInLocalZone(bucket)) {
+      call.require(
+          Leniency.EXPRESS_OPERATIONS_IN_LOCAL_ZONE,
+          S3Error.NotImplemented,
+          "A bucket in a Local Zone does not support " + feature + ".");
     }
   }
 

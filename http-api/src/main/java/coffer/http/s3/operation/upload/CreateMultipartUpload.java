@@ -60,6 +60,7 @@ public final class CreateMultipartUpload implements S3Operation {
     var headers = call.request().headers();
     var key = ObjectKeys.of(call.request());
     UnsupportedObjectHeaders.check(bucket, headers);
+    UnsupportedObjectHeaders.contentEncoding(call, bucket);
     RequestTags.authorize(access, call, bucket, key);
     var metadata =
         RequestAcl.add(access, call, bucket, key, ObjectHeaders.ofRequest(bucket, headers));
