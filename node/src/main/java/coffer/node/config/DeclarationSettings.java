@@ -12,6 +12,7 @@ import coffer.kms.key.AliasRules;
 import coffer.kms.key.KmsException;
 import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.BucketNames;
+import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,6 +35,7 @@ final class DeclarationSettings {
 
   private static final int EACH_MAX = 1000;
   private static final int ROTATION_DAYS_MAX = 2560;
+  private static final Pattern SEPARATOR = Pattern.compile("[,\\s]+");
   private static final String ACCOUNT = "account";
   private static final String NAME = "name";
   private static final String ALIAS = "alias";
@@ -72,7 +75,7 @@ final class DeclarationSettings {
     var inFile = buckets.stream().map(Declaration::name).collect(Collectors.toSet());
     var plain =
         environment.text(VARIABLE).stream()
-            .flatMap(names -> Arrays.stream(names.split("[,\\s]+")))
+            .flatMap(SEPARATOR::splitAsStream)
             .filter(name -> !name.isEmpty() && !inFile.contains(name))
             .distinct()
             .map(name -> Setting.ofVariable(VARIABLE, name));
@@ -182,6 +185,25 @@ final class DeclarationSettings {
           case VERSIONING, BLOCK -> Boolean.toString(given.flag());
           case LIFECYCLE, NOTIFICATIONS, POLICY -> orNone(given);
         };
+    if (setting == BucketSetting.LIFECYCLE) {
+      // Each rule is checked alone first, so that its mistake has its own line.
+      for (var rule : rules(given)) {
+        check(bucket, setting, rule, "{\"Rules\":[" + rule.json() + "]}");
+      }
+    }
+    check(bucket, setting, given, text);
+    return value(setting.setting(), text, given);
+  }
+
+  private static List<Setting> rules(Setting lifecycle) {
+    return lifecycle.value() instanceof ConfigObject members
+            && members.get("Rules") instanceof ConfigList rules
+        ? new Setting(lifecycle.name(), rules).list()
+        : List.of();
+  }
+
+  private void check(Entry bucket, BucketSetting setting, Setting given, String text) {
+    var name = bucket.name().text();
     try {
       setting.check(name, account(bucket), node.region(), text);
     } catch (Refusal wrong) {
@@ -190,7 +212,6 @@ final class DeclarationSettings {
               .formatted(
                   given.placeOf(wrong.sentence()), name, setting.setting(), wrong.sentence()));
     }
-    return value(setting.setting(), text, given);
   }
 
   private static DeclaredEncryption encryption(String bucket, Setting setting) {

@@ -40,6 +40,9 @@ final class NodeDeclarations {
   private volatile @Nullable StartException mistake;
   private volatile boolean inPlace;
 
+  /** From then on a mistake can only be logged. */
+  private volatile boolean startEnded;
+
   /**
    * @param zones the zones that have nodes
    */
@@ -95,7 +98,9 @@ final class NodeDeclarations {
     } catch (StartException refused) {
       mistake = refused;
       decided.countDown();
-      throw refused;
+      if (startEnded) {
+        LOG.error("{}; correct the declaration and restart the node", refused.getMessage());
+      }
     } catch (RuntimeException unavailable) {
       // An outage elsewhere must not keep a node that merely restarts from serving what it can.
       if (own.hasAccepted(declared, chosen())) {
@@ -121,12 +126,13 @@ final class NodeDeclarations {
       while (!decided.await(20, TimeUnit.MILLISECONDS) && !giveUp.getAsBoolean()) {
         if (System.nanoTime() - deadline > 0) {
           LOG.warn("the declarations are not applied yet; the node is not ready until they are");
-          return;
+          break;
         }
       }
     } catch (InterruptedException stopping) {
       Thread.currentThread().interrupt();
     }
+    startEnded = true;
     var refused = mistake;
     if (refused != null) {
       throw refused;

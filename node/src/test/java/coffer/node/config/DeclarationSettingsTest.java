@@ -57,11 +57,15 @@ final class DeclarationSettingsTest {
   void aRuleThatCannotBeEnforcedIsRefused() {
     var text =
         """
-        buckets = [{ name = one, lifecycle.Rules = [{ Status = Enabled, Filter {}
-          Transitions = [{ Days = 30, StorageClass = GLACIER }] }] }]
+        buckets = [{ name = one, lifecycle.Rules = [
+          { Status = Enabled, Filter {}, Expiration.Days = 1 }
+          { Status = Enabled, Filter {}, Transitions = [{ Days = 30, StorageClass = GLACIER }] }
+        ] }]
         """;
     var refused = assertThrows(StartException.class, () -> read(text, ""));
-    assertTrue(String.valueOf(refused.getMessage()).contains("Transition"), refused::getMessage);
+    assertTrue(
+        String.valueOf(refused.getMessage()).matches(".*, line 3: .*Transition"),
+        refused::getMessage);
   }
 
   @Test
