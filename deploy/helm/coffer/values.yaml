@@ -30,6 +30,11 @@ clusterId: ""
 
 # Content of coffer.conf, kept in a Secret: accounts, users, domains.
 config: ""
+# Created before a pod is ready, in addition to those in config. They have the form of the configuration file's
+# buckets, kms-keys and queues: see docs/operate/declarations.md.
+buckets: []                      # for example [scratch, { name: orders, versioning: true, encryption: { key: alias/orders } }]
+kmsKeys: []                      # for example [{ alias: alias/orders, rotation-days: 365 }]
+queues: []                       # for example [order-events]
 javaOptions: ""                  # for example -Xmx2g
 logFormat: text                  # or json
 tls: false                       # HTTPS for clients, with a certificate of the cluster's own authority

@@ -22,4 +22,9 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 {{- if .Values.monitoringSecret }}
 monitoring.token-file = /monitoring/token
 {{- end }}
+{{- range $setting, $declared := dict "buckets" .Values.buckets "kms-keys" .Values.kmsKeys "queues" .Values.queues }}
+{{- with $declared }}
+{{ printf "%s = ${?%s} %s" $setting $setting (toPrettyJson .) }}
+{{- end }}
+{{- end }}
 {{- end }}
