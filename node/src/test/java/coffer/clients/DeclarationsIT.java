@@ -262,6 +262,18 @@ final class DeclarationsIT {
   }
 
   @Test
+  void theExampleOfTheManualWorksInAnotherRegion() throws Exception {
+    var page = Path.of(System.getProperty("coffer.checkout"), "docs/operate/declarations.md");
+    var text = Files.readString(page);
+    int start = text.indexOf("```hocon") + "```hocon".length();
+    var example = text.substring(start, text.indexOf("```", start));
+    var file = declare("region = eu-west-1\n" + example.replace("us-east-1", "eu-west-1"));
+    try (var node = StartedServer.embedded("--config", file)) {
+      assertEquals(List.of(), restart(node, Files.readString(Path.of(file))));
+    }
+  }
+
+  @Test
   void aKeyServiceDeclaresKeys() throws Exception {
     try (var node = StartedServer.embedded("--config", declare("s3 = no, kms-keys = [alias/a]"));
         var kms = node.kms()) {
