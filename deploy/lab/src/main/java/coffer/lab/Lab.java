@@ -6,6 +6,8 @@ import coffer.lab.fault.InjectedFault;
 import coffer.lab.fault.Injection;
 import java.io.IOException;
 import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 
 /** A running lab, as commands, tests and HTTP reach it. Safe for use by several threads. */
@@ -36,6 +38,11 @@ public interface Lab {
   List<Zone> zones();
 
   Credentials credentials();
+
+  /** Returns the region for which clients sign their requests. */
+  default String region() {
+    return "us-east-1";
+  }
 
   /**
    * Injects a fault at once. It ends after its duration, or else when the lab is healed.
@@ -76,4 +83,27 @@ public interface Lab {
 
   /** Begins anew to decide by chance which requests later faults touch. */
   void seed(long seed);
+
+  /**
+   * Ends all faults, and returns the store and its clock to their state after the lab's start. The
+   * endpoints and the root credentials stay. Clients that have cached a session must be made again.
+   */
+  default void reset() throws IOException {
+    throw new UnsupportedOperationException("this lab cannot be reset");
+  }
+
+  /**
+   * Moves the store's clock forward, so that whatever becomes due in that time happens at once.
+   * Clients still sign with the real time.
+   *
+   * @throws IllegalArgumentException if the time is negative or too long
+   */
+  default void advance(Duration time) throws IOException {
+    throw new UnsupportedOperationException("this lab cannot advance its clock");
+  }
+
+  /** Returns the time on the store's clock. */
+  default Instant now() {
+    return Instant.now();
+  }
 }

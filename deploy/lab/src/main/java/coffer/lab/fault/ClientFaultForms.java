@@ -144,8 +144,8 @@ final class ClientFaultForms {
           var portion = Portion.read(words);
           var text = new StringBuilder(word).append(' ').append(portion);
           var filter = filter(words, text);
-          if (effect instanceof Effect.Answer(var error)) {
-            requirePossible(word, error, filter.operation());
+          if (effect instanceof Effect.Answer answer) {
+            requirePossible(word, answer.error(), filter.operation());
           }
           return portion.of(text.toString(), filter, effect);
         });

@@ -29,7 +29,7 @@ public final class FaultSyntax {
   public Injection parse(String text) {
     var words = List.of(text.strip().split("\\s+"));
     var duration = duration(words);
-    var form = form(words.getFirst());
+    var form = form(words.get(0));
     int end = words.size() - (duration.isPresent() ? 2 : 0);
     try {
       var parameters = new FaultWords(topology, words.subList(1, end));
@@ -47,7 +47,7 @@ public final class FaultSyntax {
   private static Optional<Duration> duration(List<String> words) {
     int before = words.size() - 2;
     return before > 0 && words.get(before).equals(FOR)
-        ? Optional.of(TimeText.parse(words.getLast()))
+        ? Optional.of(TimeText.parse(words.get(before + 1)))
         : Optional.empty();
   }
 

@@ -96,7 +96,7 @@ public final class FaultWords {
   /** Takes a time of more than nothing. */
   public Duration delay() {
     var time = time();
-    if (!time.isPositive()) {
+    if (time.compareTo(Duration.ZERO) <= 0) {
       throw new IllegalArgumentException("a delay must be longer than 0s");
     }
     return time;

@@ -10,7 +10,7 @@ import java.util.Optional;
  */
 public record Injection(Fault fault, Optional<Duration> duration) {
   public Injection {
-    if (duration.filter(length -> !length.isPositive()).isPresent()) {
+    if (duration.filter(length -> length.compareTo(Duration.ZERO) <= 0).isPresent()) {
       throw new IllegalArgumentException("a fault must last longer than 0s");
     }
   }

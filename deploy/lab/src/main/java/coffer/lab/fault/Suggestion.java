@@ -14,7 +14,7 @@ public final class Suggestion {
   /** Returns {@code : did you mean WORD?}; a list of the known words if none is similar. */
   public static String of(String unknown, Collection<String> known) {
     var longer = known.stream().filter(word -> word.startsWith(unknown)).toList();
-    return (longer.size() == 1 ? Optional.of(longer.getFirst()) : similar(unknown, known))
+    return (longer.size() == 1 ? Optional.of(longer.get(0)) : similar(unknown, known))
         .map(word -> ": did you mean " + word + "?")
         .orElse(": expected one of " + String.join(", ", known));
   }
