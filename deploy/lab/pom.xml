@@ -85,6 +85,43 @@
           </execution>
         </executions>
       </plugin>
+      <!-- Compiles @CofferLab, and all classes that it names, again for Java 17. The compiler plugin would find them up to date. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>java-17</id>
+            <phase>compile</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>javac</executable>
+              <classpathScope>compile</classpathScope>
+              <arguments>
+                <argument>-J-XX:TieredStopAtLevel=1</argument>
+                <argument>--release=17</argument>
+                <argument>-g</argument>
+                <argument>-parameters</argument>
+                <argument>-proc:none</argument>
+                <argument>-Xprefer:source</argument>
+                <argument>--source-path=${project.build.sourceDirectory}</argument>
+                <argument>-classpath</argument>
+                <classpath/>
+                <argument>-d</argument>
+                <argument>${project.build.outputDirectory}</argument>
+                <argument>${project.build.sourceDirectory}/coffer/lab/junit/CofferLab.java</argument>
+                <argument>${project.build.sourceDirectory}/coffer/lab/package-info.java</argument>
+                <argument>${project.build.sourceDirectory}/coffer/lab/cluster/package-info.java</argument>
+                <argument>${project.build.sourceDirectory}/coffer/lab/fault/package-info.java</argument>
+                <argument>${project.build.sourceDirectory}/coffer/lab/gateway/package-info.java</argument>
+                <argument>${project.build.sourceDirectory}/coffer/lab/junit/package-info.java</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>

@@ -26,13 +26,16 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <p>All classes with the same attributes share one lab, which ends with the test run. Coffer is
  * found by the system property {@code coffer.installation} or the variable {@code COFFER_HOME}: the
  * folder of an unpacked archive, or a built checkout.
+ *
+ * <p>It works with Java 17 and later, and with JUnit 5 and 6. A {@code @Nested} class without this
+ * annotation has the lab of the class around it.
  */
 @Inherited
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(LabExtension.class)
 public @interface CofferLab {
-  /** The number of zones. */
+  /** The number of zones. It is ignored if {@link #zoneIds} names them. */
   int zones() default 3;
 
   /** The number of nodes in each zone. */
@@ -43,4 +46,16 @@ public @interface CofferLab {
 
   /** Whether the nodes run in strict mode, in which they refuse what AWS refuses. */
   boolean strict() default false;
+
+  /** The region for which clients sign their requests. */
+  String region() default "us-east-1";
+
+  /** The IDs of the zones, such as {@code use1-az4}, which are part of directory buckets' names. */
+  String[] zoneIds() default {};
+
+  /** The path of the nodes' configuration file, which can declare buckets, keys and queues. */
+  String config() default "";
+
+  /** Whether each test begins with a {@linkplain coffer.lab.Lab#reset reset}. */
+  boolean reset() default false;
 }

@@ -1,22 +1,30 @@
 package coffer.lab.junit;
 
 import coffer.lab.Lab;
-import coffer.lab.cluster.Topology;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/** The extension behind {@link CofferLab}. */
-final class LabExtension implements BeforeAllCallback, AfterEachCallback, ParameterResolver {
+/** The extension behind {@link CofferLab}. It calls only what both JUnit 5 and JUnit 6 have. */
+final class LabExtension
+    implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, ParameterResolver {
   private static final Namespace LABS = Namespace.create(LabExtension.class);
 
   @Override
   public void beforeAll(ExtensionContext context) {
     lab(context);
+  }
+
+  @Override
+  public void beforeEach(ExtensionContext context) throws Exception {
+    if (kind(context).reset()) {
+      lab(context).reset();
+    }
   }
 
   @Override
@@ -36,17 +44,21 @@ final class LabExtension implements BeforeAllCallback, AfterEachCallback, Parame
     return lab(context);
   }
 
+  // JUnit 5 lacks the method that replaces getOrComputeIfAbsent.
+  @SuppressWarnings("deprecation")
   private static Lab lab(ExtensionContext context) {
-    var wanted =
-        AnnotationSupport.findAnnotation(context.getRequiredTestClass(), CofferLab.class)
-            .orElseThrow();
-    var topology = new Topology(wanted.zones(), wanted.nodes(), wanted.drives());
     // The root's store is closed at the end of the test run.
     return context
         .getRoot()
         .getStore(LABS)
-        .computeIfAbsent(
-            new SharedLab.Kind(topology, wanted.strict()), SharedLab::start, SharedLab.class)
+        .getOrComputeIfAbsent(kind(context), LabStart::of, RunningLab.class)
         .lab();
+  }
+
+  /** Reads the annotation of the test's class, or else of the nearest class around it. */
+  private static LabKind kind(ExtensionContext context) {
+    return AnnotationSupport.findAnnotation(context.getRequiredTestClass(), CofferLab.class)
+        .map(LabKind::of)
+        .orElseGet(() -> kind(context.getParent().orElseThrow()));
   }
 }
