@@ -85,6 +85,13 @@ public final class Workers implements AutoCloseable {
         .toList();
   }
 
+  /** Runs the node's workers of a name, as {@link Worker#runNow} does. Blocks. */
+  public void runNow(String name, Duration longest) {
+    listed.keySet().stream()
+        .filter(worker -> worker.status().name().equals(name))
+        .forEach(worker -> worker.runNow(longest));
+  }
+
   private List<Worker> own() {
     return listed.keySet().stream().filter(worker -> listed.get(worker) == this).toList();
   }

@@ -131,6 +131,16 @@ public final class RevocationRows {
     return revocations.end(session.revocation(), bucket, names);
   }
 
+  /** The writes that end all sessions, and leave no scope stored. */
+  public List<Write> endOfAll() {
+    var table = table();
+    long number = table.head.latest + 1;
+    var writes = new ArrayList<Write>();
+    writes.add(new Write(HEAD, table.version, HEAD_CODEC.encode(new Head(number, number))));
+    table.rows.forEach(row -> writes.add(new Write(row.rowId(), row.version(), null)));
+    return writes;
+  }
+
   /** Stores a revocation; completes with its number. */
   public CompletionStage<Long> add(SessionScope scope) {
     if (!ring.complete()) {

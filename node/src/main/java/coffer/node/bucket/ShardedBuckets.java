@@ -169,6 +169,14 @@ public final class ShardedBuckets implements Buckets {
         .thenAccept(nothing -> {});
   }
 
+  /** Drops what this node and its zone have cached of a bucket that was changed in the index. */
+  public void forget(String name) {
+    leases.drop(name);
+    if (!elsewhere(name)) {
+      actors.tell(name, new BucketActor.Forget());
+    }
+  }
+
   @Override
   public CompletionStage<List<Bucket>> list(
       BucketKind kind, String account, String after, int limit) {

@@ -93,7 +93,11 @@ final class ClientServices {
 
   private final NodeSettings settings;
   private final EndpointSettings endpoint;
+
+  /** The time that clients see, which in a lab may be ahead of the machine's. */
   private final Clock clock;
+
+  private final Clock machineClock;
   private final NodeComponents base;
   private final Pacing pacing;
   private final BooleanSupplier ready;
@@ -113,7 +117,8 @@ final class ClientServices {
       BiConsumer<String, AutoCloseable> stopWith) {
     this.settings = configuration.settings();
     this.endpoint = configuration.endpoint();
-    this.clock = clock;
+    this.clock = base.time().lead().over(clock);
+    this.machineClock = clock;
     this.base = base;
     this.pacing = pacing;
     this.declarations =
@@ -144,7 +149,7 @@ final class ClientServices {
     var load = HttpServer.loadControl(base.system());
     var health = health(folder, quarantine, mirrors);
     health.watchBacklogs(events::backlogs);
-    health.watchTrust(() -> NodeAuthority.health(base, clock));
+    health.watchTrust(() -> NodeAuthority.health(base, machineClock));
     health.watchOverload(
         () ->
             load.overload()
@@ -242,7 +247,8 @@ final class ClientServices {
     var principals = services.iam().directory().binding();
     var queues = events.queues();
     var notifications = new Notifications(List.of(queues.access(), webhooks), listeners);
-    var jobs = new Jobs(index.jobRows());
+    var jobRows = index.jobRows();
+    var jobs = new Jobs(jobRows);
     var defaults = StoreDefaults.of(folder).in(settings.clients().strictness());
     var gateway =
         new Gateway(
@@ -309,6 +315,11 @@ final class ClientServices {
       deliveries.inventory(keys.accounts()::ids);
     }
     declarations.start(folder.nodeId(), keys.accounts()::ids, gateway::declarer, stopWith);
+    LabAccess.offer(
+        base,
+        buckets,
+        declarations,
+        () -> new StoreContents(index, keys.revocations(), jobRows, events.outboxes()));
     // Other nodes of the cluster may have S3, and this one their objects.
     int port =
         keys.listen(
@@ -341,7 +352,7 @@ final class ClientServices {
     tasks.every(
         OperatorCertificate.REFRESH_INTERVAL,
         "reloading the TLS certificate",
-        () -> certificate.refresh(clock.instant()));
+        () -> certificate.refresh(machineClock.instant()));
     stopWith.accept("watch of the TLS certificate", tasks);
   }
 
@@ -372,7 +383,8 @@ final class ClientServices {
   }
 
   private Quarantine ownQuarantine() {
-    var kept = NodeQuarantine.start(settings, base.index(), base.disk(), clock, base.workers());
+    var kept =
+        NodeQuarantine.start(settings, base.index(), base.disk(), machineClock, base.workers());
     stopWith.accept("quarantine", kept);
     return kept.quarantine();
   }

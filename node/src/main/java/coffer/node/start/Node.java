@@ -256,7 +256,7 @@ public final class Node implements AutoCloseable {
     UserPolicyReview.run(settings.accounts(), folder.path());
     folder.closeToEarlierReleases();
     LOG.info("sized for {}", Machine.here().describe(settings.indexCache()));
-    var time = NodeClock.start(folder.path(), clock, workers);
+    var time = NodeClock.start(folder.path(), clock, LabAccess.lead(), workers);
     stopWith("clock", time);
     var kept =
         settings.rootCredentials().isPresent()

@@ -85,7 +85,7 @@ record OpenedFolder(
             settings.indexCache(),
             Optional.of(new FolderBinding(rootKey, folder.path())),
             others,
-            new IndexClocks(time.dates(), time::agreed),
+            new IndexClocks(time.dates(), LabAccess.ofIndex(time)),
             new IndexNode.Room(freeSpace(folder.path())::forChanges, restart),
             workers);
     var refusal = index.level().levels().refusal(FeatureLevel.OWN.number());

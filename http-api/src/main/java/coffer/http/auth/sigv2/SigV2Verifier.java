@@ -7,6 +7,7 @@ import coffer.http.auth.sigv4.SignedPolicy;
 import coffer.http.auth.sigv4.SignedTime;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
+import coffer.store.ClockLead;
 import coffer.store.text.Ascii;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -62,7 +63,7 @@ public record SigV2Verifier(Clock clock) {
     }
     var end = Instant.ofEpochSecond(Long.parseLong(expires));
     var now = clock.instant();
-    if (!now.isBefore(end)) {
+    if (!now.minus(ClockLead.of(clock).ofDeadline(end, now)).isBefore(end)) {
       throw new S3Exception(
           S3Error.AccessDenied,
           "Request has expired",

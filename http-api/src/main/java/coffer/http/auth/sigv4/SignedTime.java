@@ -3,6 +3,7 @@ package coffer.http.auth.sigv4;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.http.wire.S3Request;
+import coffer.store.ClockLead;
 import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -19,7 +20,9 @@ public record SignedTime(Clock clock) {
   /** Fails with RequestTimeTooSkewed, or with AccessDenied for a presigned URL. */
   public void check(S3Request request, SignedRequest signed) {
     var now = clock.instant();
-    var date = instant(signed);
+    var real = instant(signed);
+    var lead = ClockLead.of(clock);
+    var date = real.plus(signed.presigned() ? lead.at(real) : lead.present());
     if (signed.presigned() && !signed.service().equals(QueryAuth.STS)) {
       checkPresigned(now, date, QueryAuth.expires(request.query()));
     } else if (Duration.between(date, now).abs().compareTo(SKEW_MAX) > 0) {

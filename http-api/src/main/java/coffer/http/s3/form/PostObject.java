@@ -14,6 +14,7 @@ import coffer.http.error.S3Exception;
 import coffer.http.s3.operation.S3Operation;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
+import coffer.store.ClockLead;
 import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.BucketNames;
 import java.time.Clock;
@@ -130,7 +131,8 @@ public final class PostObject implements S3Operation {
 
   private SizeRange check(SignedPolicy signed, Form form, String bucket) {
     var policy = PostPolicy.parse(signed.base64());
-    policy.check(form, bucket, clock.instant());
+    var now = clock.instant();
+    policy.check(form, bucket, now.minus(ClockLead.of(clock).ofDeadline(policy.expiration(), now)));
     return policy.size();
   }
 

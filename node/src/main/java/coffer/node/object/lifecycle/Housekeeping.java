@@ -84,7 +84,7 @@ public final class Housekeeping {
             System::nanoTime,
             new Bookmarks<>(ring, "lifecycle", Position.class),
             new LifecycleProgress(metrics));
-    workers.every(rules.pause(), "lifecycle", rules::run);
+    workers.every(rules.pause(), "lifecycle", () -> rules.run(time.lead().present()));
     return garbage::collectUrgently;
   }
 

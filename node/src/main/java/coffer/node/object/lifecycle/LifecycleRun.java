@@ -53,6 +53,7 @@ final class LifecycleRun {
   private final Map<String, Long> resting = new HashMap<>();
 
   private long surveyedAt;
+  private Duration lead = Duration.ZERO;
 
   /** A pass that has not ended. */
   private final class Unfinished {
@@ -98,6 +99,16 @@ final class LifecycleRun {
   /** The pause between two runs. */
   Duration pause() {
     return min(settings.interval(), PAUSE_MAX);
+  }
+
+  /** Like {@link #run()}, but looks at all buckets at once if the clock's lead has changed. */
+  void run(Duration presentLead) {
+    if (!presentLead.equals(lead)) {
+      lead = presentLead;
+      resting.clear();
+      surveyedAt = nanoTime.getAsLong() - settings.interval().toNanos();
+    }
+    run();
   }
 
   /** Works until no pass can go on, or the thread is interrupted. */

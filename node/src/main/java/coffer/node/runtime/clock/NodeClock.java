@@ -1,6 +1,7 @@
 package coffer.node.runtime.clock;
 
 import coffer.kms.stage.Reason;
+import coffer.store.ClockLead;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
 import java.io.IOException;
@@ -40,6 +41,7 @@ public final class NodeClock implements AutoCloseable {
   private final Path folder;
   private final Clock clock;
   private final Uptime uptime;
+  private final ClockLead lead;
   private final PersistedTime stored;
   private final PeerClocks others = new PeerClocks();
   private final Worker worker;
@@ -52,7 +54,9 @@ public final class NodeClock implements AutoCloseable {
   private long loggedAt = Long.MIN_VALUE / 2;
   private volatile long earliest;
 
-  NodeClock(Path folder, Clock clock, Uptime uptime, Workers workers) throws IOException {
+  NodeClock(Path folder, Clock clock, ClockLead lead, Uptime uptime, Workers workers)
+      throws IOException {
+    this.lead = lead;
     this.folder = folder;
     this.clock = clock;
     this.uptime = uptime;
@@ -69,10 +73,11 @@ public final class NodeClock implements AutoCloseable {
    *
    * @param folder the node's data folder, before its stores are opened
    * @param clock the wall clock
+   * @param lead is added to {@link #agreed} and {@link #dates}, and is never witnessed
    */
-  public static NodeClock start(Path folder, Clock clock, Workers workers) {
+  public static NodeClock start(Path folder, Clock clock, ClockLead lead, Workers workers) {
     try {
-      var started = new NodeClock(folder, clock, new MachineUptime(), workers);
+      var started = new NodeClock(folder, clock, lead, new MachineUptime(), workers);
       started.worker.wake();
       return started;
     } catch (IOException failed) {
@@ -85,7 +90,8 @@ public final class NodeClock implements AutoCloseable {
     var now = reading();
     return now.paused()
         ? Optional.empty()
-        : Optional.of(Instant.ofEpochMilli(Math.min(now.now(), now.witnessed())));
+        : Optional.of(
+            Instant.ofEpochMilli(Math.min(now.now(), now.witnessed())).plus(lead.present()));
   }
 
   /** The current state of the clock. */
@@ -122,7 +128,11 @@ public final class NodeClock implements AutoCloseable {
    * an old timestamp would expire as soon as the clock is corrected.
    */
   public Clock dates() {
-    return new TimestampClock(clock, () -> earliest, APART_MAX);
+    return lead.over(new TimestampClock(clock, () -> earliest, APART_MAX));
+  }
+
+  public ClockLead lead() {
+    return lead;
   }
 
   /** Runs every second: logs changes of trust, and stores the time periodically. */

@@ -6,6 +6,7 @@ import coffer.node.index.IndexNode;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerServer;
+import coffer.store.ClockLead;
 import coffer.store.event.Outboxes;
 import coffer.store.event.Queue;
 import coffer.store.event.TargetAccess;
@@ -36,7 +37,8 @@ public final class NodeQueues {
    */
   public NodeQueues(
       IndexNode index, Outboxes outboxes, Optional<Peers> peers, InstantSource clock) {
-    own = new LeasedMessages(outboxes, clock, System::nanoTime);
+    var lead = ClockLead.of(clock);
+    own = new LeasedMessages(outboxes, clock, () -> System.nanoTime() + lead.present().toNanos());
     var rows = new Targets<>(index.keyRing(), Queue.class);
     queues =
         new Queues(

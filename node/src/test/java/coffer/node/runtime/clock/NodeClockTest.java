@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.store.ClockLead;
 import coffer.worker.Workers;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +34,7 @@ final class NodeClockTest {
 
   @BeforeEach
   void start() throws IOException {
-    clock = new NodeClock(folder, wall(), machine(), new Workers());
+    clock = new NodeClock(folder, wall(), ClockLead.NONE, machine(), new Workers());
     clock.tick();
   }
 
