@@ -1,8 +1,8 @@
 package coffer.lab.cluster;
 
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,10 +13,11 @@ import java.util.function.Supplier;
 
 /**
  * A TCP relay, on whose connections data can be held up, delayed and lost. It listens at an address
- * and connects to another for each client.
+ * and connects to another for each client. While that one refuses connections, it does too.
  */
 final class Relay implements AutoCloseable {
-  private static final int BACKLOG = 128;
+  private static final long RETURN_POLL_NS = 100_000_000;
+  private static final long STOP_POLL_NS = 5_000_000;
   private static final int CONNECT_MS = 5000;
 
   /** Bytes of a SYN and its answer, which have to pass before a connection is there. */
@@ -24,7 +25,7 @@ final class Relay implements AutoCloseable {
 
   private static final ThreadFactory THREADS = Thread.ofVirtual().name("relay").factory();
 
-  private final ServerSocket server;
+  private final RelayPort port;
   private final Supplier<InetSocketAddress> target;
   private final Route route;
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
@@ -38,10 +39,11 @@ final class Relay implements AutoCloseable {
    */
   record Route(Gate gate, Link there, Link back) {}
 
-  private Relay(ServerSocket server, Supplier<InetSocketAddress> target, Route route) {
-    this.server = server;
+  private Relay(InetSocketAddress at, Supplier<InetSocketAddress> target, Route route)
+      throws IOException {
     this.target = target;
     this.route = route;
+    this.port = new RelayPort(at, this::take);
   }
 
   /**
@@ -51,32 +53,63 @@ final class Relay implements AutoCloseable {
    */
   static Relay start(InetSocketAddress at, Supplier<InetSocketAddress> target, Route route)
       throws IOException {
-    var server = new ServerSocket();
-    try {
-      server.bind(at, BACKLOG);
-    } catch (IOException taken) {
-      server.close();
-      throw taken;
-    }
-    var relay = new Relay(server, target, route);
-    THREADS.newThread(relay::accept).start();
-    return relay;
+    return new Relay(at, target, route);
   }
 
   int port() {
-    return server.getLocalPort();
+    return port.number();
   }
 
-  private void accept() {
-    while (!server.isClosed()) {
-      try {
-        var client = server.accept();
-        open.add(client);
-        THREADS.newThread(() -> connect(client)).start();
-      } catch (IOException closed) {
-        // The relay was closed, or the client has gone.
-      }
+  /** Refuses connections, as the target does, until that listens again. */
+  void refuse() {
+    if (port.refuse()) {
+      THREADS.newThread(this::awaitTarget).start();
     }
+  }
+
+  /** Accepts connections again, if the target does. */
+  void review() {
+    if (port.refuses() && !targetRefuses()) {
+      port.accept();
+    }
+  }
+
+  /** Watches a target that is about to stop, so that no client has to find that out. */
+  void expectStop() {
+    long deadline = System.nanoTime() + LocalCluster.STOP_MAX.toNanos();
+    THREADS
+        .newThread(
+            () -> {
+              while (!targetRefuses()) {
+                if (port.refuses() || System.nanoTime() - deadline > 0) {
+                  return;
+                }
+                LockSupport.parkNanos(STOP_POLL_NS);
+              }
+              refuse();
+            })
+        .start();
+  }
+
+  private void awaitTarget() {
+    while (port.refuses()) {
+      LockSupport.parkNanos(RETURN_POLL_NS);
+      review();
+    }
+  }
+
+  private boolean targetRefuses() {
+    try (var probe = new Socket()) {
+      probe.connect(target.get(), CONNECT_MS);
+      return false;
+    } catch (IOException failed) {
+      return failed instanceof ConnectException;
+    }
+  }
+
+  private void take(Socket client) {
+    open.add(client);
+    THREADS.newThread(() -> connect(client)).start();
   }
 
   private void connect(Socket client) {
@@ -92,7 +125,10 @@ final class Relay implements AutoCloseable {
       var answers = new RelayedStream(node, client, route.gate(), route.back(), connection);
       THREADS.newThread(answers::pass).start();
       new RelayedStream(client, node, route.gate(), route.there(), connection).pass();
-    } catch (IOException | InterruptedException refused) {
+    } catch (IOException | InterruptedException failed) {
+      if (failed instanceof ConnectException) {
+        refuse();
+      }
       end(client);
       end(node);
     }
@@ -141,11 +177,7 @@ final class Relay implements AutoCloseable {
 
   @Override
   public void close() {
-    try {
-      server.close();
-    } catch (IOException ignored) {
-      // It is closed either way.
-    }
+    port.close();
     open.forEach(this::end);
   }
 }
