@@ -22,6 +22,7 @@ runtime=$node_files/runtime
 usual_share=2048
 
 # A node recognizes the errors of a disk by the C library's messages, so these must not be translated.
+callers_language=${LANGUAGE-}
 export LANGUAGE=C
 
 # The collector suits a small heap of large, short-lived arrays.
@@ -203,9 +204,11 @@ start_jvm() {
 }
 
 # start_lab ARGUMENT...: becomes the JVM of "coffer lab". Nodes never have its classes.
-# It leaves CLASSPATH and the umask as they are, because the command of "lab run" inherits them.
+# It leaves CLASSPATH, LANGUAGE and the umask as they were, because the command of "lab run" inherits them.
 start_lab() {
   local classes
+  LANGUAGE=$callers_language
+  [[ -n "$LANGUAGE" ]] || unset LANGUAGE
   classes=$(echo "$lab_files"/lab-*.jar):$(class_path)
   # The proxy's TLS needs the AES instructions, which only the last tier of the compiler uses.
   local tier=1
