@@ -5,6 +5,7 @@ import coffer.lab.cluster.ProductCommand;
 import coffer.lab.cluster.RootClient;
 import coffer.lab.cluster.Topology;
 import coffer.lab.fault.FaultInjector;
+import coffer.lab.fault.FaultSyntax;
 import coffer.lab.fault.Faults;
 import coffer.lab.fault.InjectedFault;
 import coffer.lab.fault.Injection;
@@ -20,6 +21,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +49,13 @@ public final class LocalLab implements Lab, AutoCloseable {
   private final Faults faults;
   private final Traffic traffic;
   private final Gateway gateway;
+  private final LabClock clock;
+  private final FaultSyntax syntax;
+  private final RequestListener requests;
+  private volatile long seed;
+
+  /** Whether the cluster may have to recover from a fault. */
+  private volatile boolean disturbed;
 
   /**
    * @param folder for everything that the lab writes
@@ -71,13 +80,17 @@ public final class LocalLab implements Lab, AutoCloseable {
       throws IOException {
     this.topology = settings.topology();
     this.cluster = cluster;
+    this.clock = new LabClock(cluster);
+    this.syntax = new FaultSyntax(topology, cluster.zones());
+    this.requests = observers.requests();
+    this.seed = settings.seed();
     this.traffic = new Traffic(settings.seed());
     this.injector = new FaultInjector(cluster, traffic);
     this.faults = new Faults(injector::begin, observers.faults(), Clock.systemUTC());
     var pages = observers.pages().apply(this);
     this.gateway =
         Gateway.start(
-            topology.zoneNames().stream().map(this::zone).toList(),
+            cluster.zones().stream().map(this::zone).toList(),
             settings.port(),
             traffic,
             observers.requests(),
@@ -101,6 +114,17 @@ public final class LocalLab implements Lab, AutoCloseable {
    */
   public static LocalLab start(Settings settings, Observers observers, boolean strict)
       throws IOException, InterruptedException {
+    return start(settings, observers, LabSetup.usual(strict));
+  }
+
+  /**
+   * Like {@link #start(Settings, Observers)}, with the nodes' mode, names and configuration.
+   *
+   * @throws IllegalArgumentException if the zone IDs do not fit the topology
+   */
+  public static LocalLab start(Settings settings, Observers observers, LabSetup setup)
+      throws IOException, InterruptedException {
+    var region = setup.expectedRegion();
     var cluster =
         LocalCluster.start(
             new LocalCluster.Settings(
@@ -109,13 +133,15 @@ public final class LocalLab implements Lab, AutoCloseable {
                 settings.product().small().with(NODE_OPTIONS),
                 Optional.empty(),
                 0,
-                Map.of(),
+                setup.region().map(given -> Map.of("COFFER_REGION", given)).orElse(Map.of()),
                 false),
-            nodeOptions(strict));
+            nodeOptions(setup, region),
+            setup.zonesOf(settings.topology()));
     try {
+      requireUsable(cluster, region);
       // Before all replicas are there, the loss of one node could stop the others.
       awaitHealed(cluster);
-      createBuckets(settings.topology(), cluster);
+      createBuckets(cluster);
       return new LocalLab(settings, cluster, observers);
     } catch (IOException | RuntimeException failed) {
       cluster.close();
@@ -123,21 +149,34 @@ public final class LocalLab implements Lab, AutoCloseable {
     }
   }
 
-  private static List<String> nodeOptions(boolean strict) {
+  private static void requireUsable(LocalCluster cluster, String region) throws IOException {
+    if (cluster.servesHttps()) {
+      throw new IOException("a lab's nodes serve plain HTTP: remove tls from the configuration");
+    }
+    if (!cluster.region().equals(region)) {
+      throw new IOException(
+          "the configuration has the region %1$s: give the lab --region %1$s too"
+              .formatted(cluster.region()));
+    }
+  }
+
+  private static List<String> nodeOptions(LabSetup setup, String region) {
     // For the proxy: nodes learn that a client has used HTTPS, and find the bucket in AWS's names.
-    var options = new ArrayList<>(List.of("--trusted-proxy", Tunnel.SOURCE));
-    AwsHosts.BUCKET_DOMAINS.forEach(domain -> options.addAll(List.of("--domain", domain)));
-    if (strict) {
+    var options = new ArrayList<>(List.of("--trusted-proxy", Tunnel.source()));
+    AwsHosts.bucketDomains(region).forEach(domain -> options.addAll(List.of("--domain", domain)));
+    setup.config().ifPresent(file -> options.addAll(List.of("--config", file.toString())));
+    if (setup.strict()) {
       options.add("--strict");
     }
     return options;
   }
 
-  private static void createBuckets(Topology topology, LocalCluster cluster) throws IOException {
-    var client = new RootClient(cluster.endpoints(), cluster.credentials());
-    for (var zone : topology.zoneNames()) {
+  private static void createBuckets(LocalCluster cluster) throws IOException {
+    var client = new RootClient(cluster.endpoints(), cluster.credentials(), cluster.region());
+    for (var zone : cluster.zones()) {
       var answer = client.s3("PUT", "/" + bucketIn(zone), directoryIn(zone));
-      if (answer.failed()) {
+      // The configuration may declare it too.
+      if (answer.failed() && !answer.body().contains("BucketAlreadyOwnedByYou")) {
         throw new IOException("no bucket in " + zone + ": " + answer.body());
       }
     }
@@ -160,7 +199,7 @@ public final class LocalLab implements Lab, AutoCloseable {
     return new coffer.lab.gateway.Zone(
         name,
         topology.nodes().stream()
-            .filter(node -> node.zoneName().equals(name))
+            .filter(node -> cluster.zoneOf(node).equals(name))
             .map(
                 node ->
                     new InetSocketAddress(
@@ -180,9 +219,7 @@ public final class LocalLab implements Lab, AutoCloseable {
 
   @Override
   public List<Zone> zones() {
-    return topology.zoneNames().stream()
-        .map(name -> new Zone(name, gateway.endpoint(name)))
-        .toList();
+    return cluster.zones().stream().map(name -> new Zone(name, gateway.endpoint(name))).toList();
   }
 
   @Override
@@ -193,7 +230,15 @@ public final class LocalLab implements Lab, AutoCloseable {
 
   @Override
   public InjectedFault inject(Injection injection) throws IOException {
-    return faults.inject(injection);
+    disturbed = true;
+    boolean usualNames = cluster.zones().equals(topology.zoneNames());
+    // It may have been read without the zone IDs.
+    return faults.inject(usualNames ? injection : syntax.parse(injection.toString()));
+  }
+
+  @Override
+  public InjectedFault inject(String fault) throws IOException {
+    return inject(syntax.parse(fault));
   }
 
   @Override
@@ -210,6 +255,34 @@ public final class LocalLab implements Lab, AutoCloseable {
   public void heal() throws IOException {
     faults.endAll();
     awaitHealed(cluster);
+  }
+
+  @Override
+  public String region() {
+    return cluster.region();
+  }
+
+  @Override
+  public synchronized void reset() throws IOException {
+    if (disturbed || !topology.nodes().stream().allMatch(cluster::running)) {
+      heal();
+      disturbed = false;
+    }
+    clock.setBack();
+    new StoreReset(cluster).run();
+    createBuckets(cluster);
+    traffic.restart(seed);
+    requests.reset();
+  }
+
+  @Override
+  public synchronized void advance(Duration time) throws IOException {
+    clock.advance(time);
+  }
+
+  @Override
+  public Instant now() {
+    return clock.now();
   }
 
   private static void awaitHealed(LocalCluster cluster) throws IOException {
@@ -235,6 +308,7 @@ public final class LocalLab implements Lab, AutoCloseable {
 
   @Override
   public void seed(long seed) {
+    this.seed = seed;
     traffic.restart(seed);
   }
 

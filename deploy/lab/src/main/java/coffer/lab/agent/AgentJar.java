@@ -21,6 +21,8 @@ public final class AgentJar {
           "TargetHooks",
           "NodeAgent$1",
           "NodeHooks$Conditions",
+          "ClockAdvances",
+          "NodeControl",
           "NodeStart");
 
   private AgentJar() {}

@@ -1,5 +1,6 @@
 package coffer.lab.agent;
 
+import java.io.IOException;
 import java.nio.file.Path;
 
 /**
@@ -15,7 +16,11 @@ public final class NodeStart {
   /**
    * @param arguments of {@code coffer}
    */
-  public static void main(String[] arguments) throws ReflectiveOperationException {
+  public static void main(String[] arguments) throws IOException, ReflectiveOperationException {
+    var control = System.getProperty(NodeControl.FILE);
+    if (control != null) {
+      NodeControl.start(Path.of(control));
+    }
     try {
       Class.forName("coffer.node.config.OffsetClock")
           .getMethod("follow", Path.class)

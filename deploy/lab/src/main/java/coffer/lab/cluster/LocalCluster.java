@@ -56,18 +56,30 @@ public final class LocalCluster implements ClusterUnderTest {
   private final NodeClocks clocks;
   private final NodeVersions versions;
   private final NodeCommands commands;
+  private final Optional<NodeControls> controls;
+  private volatile String region = "";
+  private volatile boolean https;
   private Optional<Credentials> credentials = Optional.empty();
   private final Thread removal = new Thread(this::removeAll, "rig-removal");
 
-  private LocalCluster(Settings settings, NodeNetwork network, Path agent, List<String> options) {
+  private LocalCluster(
+      Settings settings,
+      NodeNetwork network,
+      Path agent,
+      List<String> options,
+      Optional<List<String>> zonesOfLab) {
+    this.controls = zonesOfLab.map(_ -> new NodeControls(settings.folder().resolve("controls")));
     this.settings = settings;
     this.agent = agent;
     this.network = network;
-    this.processes = new NodeProcesses(settings.environment(), new ProcessList(settings.folder()));
+    this.processes =
+        new NodeProcesses(settings.environment(), new ProcessList(settings.folder()), network);
     this.clocks = new NodeClocks(settings.folder().resolve("clocks"), agent);
     this.versions = new NodeVersions(settings.product(), settings.before());
     this.drives = new NodeDrives(settings.topology(), settings.folder());
-    this.commands = new NodeCommands(settings, network, drives, options);
+    this.commands =
+        new NodeCommands(
+            settings, network, drives, options, zonesOfLab.orElse(settings.topology().zoneNames()));
   }
 
   /**
@@ -82,9 +94,25 @@ public final class LocalCluster implements ClusterUnderTest {
   /** Like {@link #start(Settings)}, with further options of {@code coffer serve} for all nodes. */
   public static LocalCluster start(Settings settings, List<String> options)
       throws IOException, InterruptedException {
+    return start(settings, options, Optional.empty());
+  }
+
+  /**
+   * Starts the cluster of a lab. Its nodes have {@link #controls}, and end with this process.
+   *
+   * @param zoneIds the names that the zones have in place of the topology's
+   */
+  public static LocalCluster start(Settings settings, List<String> options, List<String> zoneIds)
+      throws IOException, InterruptedException {
+    return start(settings, options, Optional.of(zoneIds));
+  }
+
+  private static LocalCluster start(
+      Settings settings, List<String> options, Optional<List<String>> zonesOfLab)
+      throws IOException, InterruptedException {
     Files.createDirectories(settings.folder());
     var agent = AgentJar.write(settings.folder());
-    var cluster = new LocalCluster(settings, network(settings), agent, options);
+    var cluster = new LocalCluster(settings, network(settings), agent, options, zonesOfLab);
     Runtime.getRuntime().addShutdownHook(cluster.removal);
     try {
       cluster.startAll();
@@ -122,6 +150,8 @@ public final class LocalCluster implements ClusterUnderTest {
     }
     launch(first);
     processes.of(first).awaitReady(READY_MAX);
+    region = processes.of(first).region();
+    https = processes.of(first).readyAt().orElse("").startsWith("https:");
     for (var node : nodes.subList(1, nodes.size())) {
       launch(node);
     }
@@ -138,9 +168,32 @@ public final class LocalCluster implements ClusterUnderTest {
   void launch(NodeId node, List<String> arguments) throws IOException {
     var jvm = new ArrayList<>(NodeCommands.scrubOptions(settings.topology()));
     jvm.addAll(network.jvmOptions(node));
+    if (controls.isPresent()) {
+      jvm.add(controls.get().prepare(node));
+    }
     var command = clocks.following(node, versions.of(node));
     var words = network.inside(node, command.words(jvm, arguments));
     processes.launch(node, words, log(node));
+  }
+
+  /** Returns the way to the agents in the nodes, which only the cluster of a lab has. */
+  public NodeControls controls() {
+    return controls.orElseThrow();
+  }
+
+  /** Returns the region that the first node has named at its start. */
+  public String region() {
+    return region;
+  }
+
+  /** Whether the nodes' configuration has turned on TLS for clients. */
+  public boolean servesHttps() {
+    return https;
+  }
+
+  /** Returns the ID of a node's zone. */
+  public String zoneOf(NodeId node) {
+    return commands.zoneOf(node);
   }
 
   public NodeVersions versions() {
@@ -226,6 +279,7 @@ public final class LocalCluster implements ClusterUnderTest {
 
   /** Stops the node with SIGTERM; false if it had to be killed. */
   public boolean terminate(NodeId node) throws InterruptedException {
+    network.stopping(node);
     return processes.of(node).terminate(STOP_MAX);
   }
 
@@ -317,7 +371,7 @@ public final class LocalCluster implements ClusterUnderTest {
   @Override
   public List<URI> endpointsIn(String zone) {
     return settings.topology().nodes().stream()
-        .filter(node -> node.zoneName().equals(zone))
+        .filter(node -> zoneOf(node).equals(zone))
         .map(network::endpoint)
         .toList();
   }
@@ -339,7 +393,7 @@ public final class LocalCluster implements ClusterUnderTest {
 
   @Override
   public List<String> zones() {
-    return settings.topology().zoneNames();
+    return commands.zoneIds();
   }
 
   @Override

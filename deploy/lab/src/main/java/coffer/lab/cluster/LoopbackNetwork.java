@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  *
  * Nodes have names, which each finds in a hosts file of its own, {@code hosts/z1n1}: its own name
  * stands there with its address, the others' names with the addresses of its relays to them.
+ *
+ * <p>Where loopback has only 127.0.0.1, as on macOS, a single node listens there, at a port of its
+ * own.
  */
 final class LoopbackNetwork implements NodeNetwork {
   private static final String LOCALHOST = "127.0.0.1";
@@ -41,8 +44,14 @@ final class LoopbackNetwork implements NodeNetwork {
   private static final int SUBNET_MAX = 250;
   private static final int SUBNETS_TRIED = 50;
 
+  /**
+   * The first of the ports for single nodes, two for each subnet. Systems assign only higher ones.
+   */
+  private static final int LONE_PORTS = 19_000;
+
   private final String reason;
   private final int subnet;
+  private final boolean onlyLocalhost = !LoopbackAddresses.areMany();
   private final List<NodeId> nodes;
   private final Path hosts;
 
@@ -50,7 +59,10 @@ final class LoopbackNetwork implements NodeNetwork {
   private final ServerSocket claim = new ServerSocket();
 
   private final Map<NodeId, Relay> clients = new HashMap<>();
-  private final List<Relay> relays = new ArrayList<>();
+
+  /** The relays between nodes, by the node to which they lead. */
+  private final Map<NodeId, List<Relay>> relays = new HashMap<>();
+
   private final Map<NodeId, Gate> clientGates = new HashMap<>();
   private final Map<Way, Gate> gates = new HashMap<>();
   private final Map<Way, Link> links = new HashMap<>();
@@ -72,6 +84,11 @@ final class LoopbackNetwork implements NodeNetwork {
    * @param reason why namespaces are not used
    */
   static LoopbackNetwork create(Topology topology, Path hosts, String reason) throws IOException {
+    if (!topology.isStandalone() && !LoopbackAddresses.areMany()) {
+      throw new IOException(
+          "a lab of several nodes needs all addresses of 127.0.0.0/8, but this machine has only"
+              + " 127.0.0.1: use --zones 1 with one node");
+    }
     int first = ThreadLocalRandom.current().nextInt(SUBNET_MIN, SUBNET_MAX);
     for (int tried = 0; ; tried++) {
       int subnet = SUBNET_MIN + (first + tried) % (SUBNET_MAX - SUBNET_MIN);
@@ -89,17 +106,22 @@ final class LoopbackNetwork implements NodeNetwork {
   }
 
   private void build() throws IOException {
-    claim.bind(new InetSocketAddress("127." + subnet + ".0.1", CLUSTER_PORT));
+    claim.bind(
+        onlyLocalhost
+            ? new InetSocketAddress(LOCALHOST, s3Port(nodes.getFirst()) + 1)
+            : new InetSocketAddress("127." + subnet + ".0.1", CLUSTER_PORT));
     Files.createDirectories(hosts);
     for (var node : nodes) {
       // Nobody else may have the addresses that the node will use.
-      requireFree(host(node), S3_PORT);
-      for (int port = CLUSTER_PORT; port < CLUSTER_PORT + PORTS_BETWEEN_NODES; port++) {
+      requireFree(host(node), s3Port(node));
+      for (int port = CLUSTER_PORT;
+          !onlyLocalhost && port < CLUSTER_PORT + PORTS_BETWEEN_NODES;
+          port++) {
         requireFree(host(node), port);
       }
       clientGates.put(node, new Gate());
       var free = new Link(new SplittableRandom());
-      var s3 = new InetSocketAddress(host(node), S3_PORT);
+      var s3 = new InetSocketAddress(host(node), s3Port(node));
       clients.put(
           node,
           Relay.start(
@@ -147,7 +169,9 @@ final class LoopbackNetwork implements NodeNetwork {
     var route = new Relay.Route(gate(from, to), link(from, to), link(to, from));
     for (int port = CLUSTER_PORT; port < CLUSTER_PORT + PORTS_BETWEEN_NODES; port++) {
       var target = new InetSocketAddress(host(to), port);
-      relays.add(Relay.start(new InetSocketAddress(address(from, to), port), () -> target, route));
+      relays
+          .computeIfAbsent(to, _ -> new ArrayList<>())
+          .add(Relay.start(new InetSocketAddress(address(from, to), port), () -> target, route));
     }
   }
 
@@ -171,6 +195,9 @@ final class LoopbackNetwork implements NodeNetwork {
   }
 
   private String address(NodeId from, NodeId to) {
+    if (onlyLocalhost) {
+      return LOCALHOST;
+    }
     return "127." + subnet + "." + (nodes.indexOf(from) + 1) + "." + (nodes.indexOf(to) + 1);
   }
 
@@ -205,7 +232,7 @@ final class LoopbackNetwork implements NodeNetwork {
 
   @Override
   public int s3Port(NodeId node) {
-    return S3_PORT;
+    return onlyLocalhost ? LONE_PORTS + 2 * subnet : S3_PORT;
   }
 
   @Override
@@ -216,6 +243,27 @@ final class LoopbackNetwork implements NodeNetwork {
   @Override
   public URI endpoint(NodeId node) {
     return URI.create("http://" + LOCALHOST + ":" + known(clients.get(node)).port());
+  }
+
+  @Override
+  public void started(NodeId node) {
+    relaysTo(node).forEach(Relay::review);
+  }
+
+  @Override
+  public void stopping(NodeId node) {
+    known(clients.get(node)).expectStop();
+  }
+
+  @Override
+  public void stopped(NodeId node) {
+    relaysTo(node).forEach(Relay::refuse);
+  }
+
+  private List<Relay> relaysTo(NodeId node) {
+    var all = new ArrayList<>(relays.getOrDefault(node, List.of()));
+    all.add(known(clients.get(node)));
+    return all;
   }
 
   @Override
@@ -272,7 +320,7 @@ final class LoopbackNetwork implements NodeNetwork {
     clientGates.values().forEach(Gate::remove);
     gates.values().forEach(Gate::remove);
     clients.values().forEach(Relay::close);
-    relays.forEach(Relay::close);
+    relays.values().forEach(toOne -> toOne.forEach(Relay::close));
     try {
       claim.close();
     } catch (IOException ignored) {

@@ -20,6 +20,7 @@ final class NodeCommands {
   private final NodeNetwork network;
   private final NodeDrives drives;
   private final List<String> options;
+  private final List<String> zoneIds;
   private final Map<NodeId, List<String>> joins = new HashMap<>();
   private String clusterId = "";
 
@@ -27,7 +28,9 @@ final class NodeCommands {
       LocalCluster.Settings settings,
       NodeNetwork network,
       NodeDrives drives,
-      List<String> options) {
+      List<String> options,
+      List<String> zoneIds) {
+    this.zoneIds = List.copyOf(zoneIds);
     this.options = List.copyOf(options);
     this.settings = settings;
     this.drives = drives;
@@ -37,8 +40,12 @@ final class NodeCommands {
   /** Creates the first node's data folder, and the token with which the others join. */
   void init(NodeId first, Path data) throws IOException {
     var arguments =
-        new ArrayList<>(List.of("init", "--data", data.toString(), "--zone", first.zoneName()));
+        new ArrayList<>(List.of("init", "--data", data.toString(), "--zone", zoneOf(first)));
     arguments.addAll(place(first));
+    int config = options.indexOf("--config");
+    if (config >= 0) {
+      arguments.addAll(options.subList(config, config + 2));
+    }
     var printed = coffer(first, arguments);
     clusterId = value(printed, "cluster");
     var token = value(printed, "token");
@@ -69,7 +76,7 @@ final class NodeCommands {
             List.of(
                 "serve",
                 "--zone",
-                node.zoneName(),
+                zoneOf(node),
                 "--host",
                 network.host(node),
                 "--port",
@@ -97,6 +104,14 @@ final class NodeCommands {
         List.of("--cluster-host", network.clusterHost(node), "--cluster-port", SPARE_PORT));
     arguments.addAll(NodeDrives.options(folders));
     return arguments;
+  }
+
+  List<String> zoneIds() {
+    return zoneIds;
+  }
+
+  String zoneOf(NodeId node) {
+    return zoneIds.get(node.zone() - 1);
   }
 
   Map<String, String> environment() {

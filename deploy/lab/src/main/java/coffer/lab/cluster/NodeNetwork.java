@@ -43,6 +43,15 @@ public sealed interface NodeNetwork extends AutoCloseable
   /** Returns the node's S3 endpoint for clients, behind all links that can be broken. */
   URI endpoint(NodeId node);
 
+  /** Notes that a node is ready, so that connections to it must be accepted. */
+  default void started(NodeId node) {}
+
+  /** Notes that a node is about to close its ports. */
+  default void stopping(NodeId node) {}
+
+  /** Notes that a node has ended, so that connections to it must be refused. */
+  default void stopped(NodeId node) {}
+
   /** Returns a command line that runs the command in the node's network. */
   List<String> inside(NodeId node, List<String> command);
 

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * A process of a node. Its output is appended to the node's log file, so that it never blocks on
@@ -16,12 +17,15 @@ import java.util.Optional;
  */
 final class NodeProcess {
   private static final String READY = "coffer ready ";
+  private static final Pattern REGION = Pattern.compile(" AWS_DEFAULT_REGION=(\\S+)");
   private static final Duration POLL = Duration.ofMillis(50);
 
   private final Process process;
   private final Path log;
   private final long logStart;
   private volatile boolean paused;
+  private volatile Runnable whenReady = () -> {};
+  private volatile Runnable whenEnded = () -> {};
 
   private NodeProcess(Process process, Path log, long logStart) {
     this.process = process;
@@ -38,9 +42,15 @@ final class NodeProcess {
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
     builder.environment().putAll(environment);
-    var process = builder.start();
-    process.getOutputStream().close();
-    return new NodeProcess(process, log, start);
+    // Its standard input stays open, since the node of a lab ends with it.
+    return new NodeProcess(builder.start(), log, start);
+  }
+
+  /** Sets what is done before a wait for the process returns. The second may be run twice. */
+  void observe(Runnable ready, Runnable ended) {
+    whenReady = ready;
+    whenEnded = ended;
+    var _ = process.onExit().thenRun(ended);
   }
 
   /**
@@ -74,6 +84,7 @@ final class NodeProcess {
         throw new IOException("the node is not ready after " + atMost + ":\n" + lastLines());
       }
     }
+    whenReady.run();
     return Optional.empty();
   }
 
@@ -91,6 +102,12 @@ final class NodeProcess {
         .filter(line -> line.startsWith(READY))
         .map(line -> line.substring(READY.length()))
         .findFirst();
+  }
+
+  /** Returns the region in the hints after the line {@code coffer ready}. */
+  String region() throws IOException {
+    var found = REGION.matcher(printed());
+    return found.find() ? found.group(1) : "us-east-1";
   }
 
   /** Whether the process has ended because the node through which it was to join did not answer. */
@@ -130,6 +147,7 @@ final class NodeProcess {
   void kill() throws InterruptedException {
     process.destroyForcibly();
     process.waitFor();
+    whenEnded.run();
   }
 
   /** Waits for the end of the process, and kills it after a timeout. */
@@ -148,6 +166,7 @@ final class NodeProcess {
   boolean terminate(Duration atMost) throws InterruptedException {
     process.destroy();
     if (process.waitFor(atMost)) {
+      whenEnded.run();
       return true;
     }
     kill();

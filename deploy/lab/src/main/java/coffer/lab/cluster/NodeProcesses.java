@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class NodeProcesses implements AutoCloseable {
   /** Variables of the launcher, which nodes do not inherit. */
   private static final Map<String, String> LAUNCHERS =
-      Map.of("MALLOC_ARENA_MAX", "2", "GLIBC_TUNABLES", "glibc.malloc.hugetlb=1");
+      Map.of("MALLOC_ARENA_MAX", "2", "GLIBC_TUNABLES", "glibc.malloc.hugetlb=1", "LANGUAGE", "C");
 
   /** Nodes that flush nothing within this time are killed anyway. */
   private static final Duration FLUSH_MAX = Duration.ofSeconds(5);
@@ -23,13 +23,16 @@ final class NodeProcesses implements AutoCloseable {
   private final Map<String, String> environment = new HashMap<>(System.getenv());
   private final Map<NodeId, NodeProcess> processes = new ConcurrentHashMap<>();
   private final ProcessList list;
+  private final NodeNetwork network;
   private boolean closed;
 
   /**
    * @param environment variables for all nodes, in addition to those of this process
    * @param list records each process
+   * @param network is told when a process is ready, and when it has ended
    */
-  NodeProcesses(Map<String, String> environment, ProcessList list) {
+  NodeProcesses(Map<String, String> environment, ProcessList list, NodeNetwork network) {
+    this.network = network;
     this.list = list;
     this.environment.putAll(LAUNCHERS);
     this.environment.putAll(environment);
@@ -47,6 +50,13 @@ final class NodeProcesses implements AutoCloseable {
     var process = NodeProcess.launch(words, environment, log);
     processes.put(node, process);
     list.add(process.pid());
+    process.observe(() -> network.started(node), () -> noteEnd(node));
+  }
+
+  private void noteEnd(NodeId node) {
+    if (!of(node).alive()) {
+      network.stopped(node);
+    }
   }
 
   NodeProcess of(NodeId node) {

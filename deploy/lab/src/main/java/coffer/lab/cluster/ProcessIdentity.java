@@ -21,6 +21,17 @@ record ProcessIdentity(long pid, String start) {
 
   /** Returns the identity of a running process; empty if there is none. */
   static Optional<ProcessIdentity> of(long pid) {
+    return Files.exists(BOOT) ? inProc(pid) : byJdk(pid);
+  }
+
+  /** For systems without {@code /proc}. On Linux this start would change when the clock is set. */
+  static Optional<ProcessIdentity> byJdk(long pid) {
+    return ProcessHandle.of(pid)
+        .flatMap(process -> process.info().startInstant())
+        .map(start -> new ProcessIdentity(pid, start.toString()));
+  }
+
+  private static Optional<ProcessIdentity> inProc(long pid) {
     try {
       var stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"));
       // The name may contain spaces and brackets.

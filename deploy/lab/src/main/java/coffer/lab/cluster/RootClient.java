@@ -36,11 +36,18 @@ public final class RootClient {
 
   private final List<URI> endpoints;
   private final Credentials credentials;
+  private final String region;
 
   /**
    * @param endpoints tried in turn until one takes the connection
    */
   public RootClient(List<URI> endpoints, Credentials credentials) {
+    this(endpoints, credentials, REGION);
+  }
+
+  /** A client of a store in any region. */
+  public RootClient(List<URI> endpoints, Credentials credentials, String region) {
+    this.region = region;
     this.endpoints = List.copyOf(endpoints);
     this.credentials = credentials;
   }
@@ -198,7 +205,7 @@ public final class RootClient {
         String.join(
             "\n", method, path, "", lines, names, headers.getOrDefault("x-amz-content-sha256", ""));
     var date = time.substring(0, DATE_LENGTH);
-    var scope = String.join("/", date, REGION, service, "aws4_request");
+    var scope = String.join("/", date, region, service, "aws4_request");
     var text =
         String.join(
             "\n", "AWS4-HMAC-SHA256", time, scope, hash(request.getBytes(StandardCharsets.UTF_8)));

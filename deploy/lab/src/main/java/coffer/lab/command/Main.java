@@ -30,6 +30,8 @@ import picocli.CommandLine.Spec;
       FaultsCommand.class,
       InjectCommand.class,
       HealCommand.class,
+      ResetCommand.class,
+      ClockCommand.class,
       RunCommand.class,
       DownCommand.class
     })

@@ -2,7 +2,6 @@ package coffer.lab.command;
 
 import coffer.lab.Lab;
 import coffer.lab.cluster.Reason;
-import coffer.lab.cluster.Topology;
 import coffer.lab.control.LabClient;
 import coffer.lab.fault.FaultSyntax;
 import coffer.lab.proxy.AwsHosts;
@@ -41,6 +40,7 @@ import picocli.CommandLine.Spec;
       "  coffer lab run az-power-interruption -- ./my-test",
       "The command gets the lab's endpoint and credentials in the AWS_* environment variables.",
       "If no lab is running, one is started and stopped again afterwards.",
+      "A lab that is running must fit the options that are given.",
       "",
       "Built-in scenarios: az-power-interruption, cross-az-traffic-slowdown,",
       "s3-express-connectivity-disruption, throttled, no-faults.",
@@ -55,7 +55,9 @@ import picocli.CommandLine.Spec;
     sortOptions = false)
 final class RunCommand implements Callable<Integer> {
   private static final int BROKEN = 1;
-  private static final Topology USUAL_SIZE = new Topology(3, 1);
+
+  /** The lines of the supervisor's answer before the lab's shape. */
+  private static final int ACCESS_LINES = 4;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -83,12 +85,6 @@ final class RunCommand implements Callable<Integer> {
   private Optional<Long> seed = Optional.empty();
 
   @Option(
-      names = "--strict",
-      description =
-          "nodes refuse what AWS refuses; a lab that is running must have this option too")
-  private boolean strict;
-
-  @Option(
       names = "--start-at-first-request",
       description = "counts the scenario's times from the command's first request")
   private boolean startsAtFirstRequest;
@@ -100,31 +96,34 @@ final class RunCommand implements Callable<Integer> {
               + " the lab answers for those names, and refuses all others")
   private boolean proxied;
 
+  @Mixin private LabOptions options = new LabOptions();
+
   @Mixin private LabFolder folder = new LabFolder();
 
   /** A running lab, as this command finds it. */
-  private record Access(
-      Topology topology, URI endpoint, Lab.Credentials credentials, boolean strict) {}
+  private record Access(LabShape shape, URI endpoint, String region, Lab.Credentials credentials) {}
 
   @Override
   public Integer call() throws IOException, InterruptedException {
     var running = find();
-    var topology = running.map(Access::topology).orElse(USUAL_SIZE);
-    var scenario = read(topology);
+    var shape = running.isPresent() ? running.get().shape() : wanted();
+    var difference = running.flatMap(lab -> options.differenceOf(lab.shape(), lab.region()));
+    if (difference.isPresent()) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "the running lab " + difference.get() + ": stop it with coffer lab down");
+    }
+    var scenario = read(shape);
     requireProgram(command.getFirst());
     requireFolder(page);
-    if (strict && running.filter(lab -> !lab.strict()).isPresent()) {
-      throw new ParameterException(
-          spec.commandLine(), "the running lab is not strict: stop it with coffer lab down");
-    }
-    if (running.isEmpty() && (strict ? commandLine("up", "--strict") : commandLine("up")) != 0) {
+    if (running.isEmpty() && commandLine("up", shape.options()) != 0) {
       throw new IOException("the lab did not start");
     }
     try {
       return run(scenario, running.or(this::find).orElseThrow());
     } finally {
       if (running.isEmpty()) {
-        commandLine("down");
+        commandLine("down", List.of());
       }
     }
   }
@@ -148,16 +147,26 @@ final class RunCommand implements Callable<Integer> {
     }
   }
 
-  private int commandLine(String... words) {
-    var inFolder = Stream.of("--folder", folder.path().toString());
-    return Main.run(Stream.concat(Stream.of(words), inFolder).toArray(String[]::new));
+  private int commandLine(String name, List<String> words) {
+    var inFolder = Stream.of(name, "--folder", folder.path().toString());
+    return Main.run(Stream.concat(inFolder, words.stream()).toArray(String[]::new));
   }
 
-  private Scenario read(Topology topology) throws IOException {
+  private LabShape wanted() throws IOException {
+    try {
+      return options.shape();
+    } catch (IllegalArgumentException wrong) {
+      throw new ParameterException(spec.commandLine(), wrong.getMessage(), wrong);
+    }
+  }
+
+  private Scenario read(LabShape shape) throws IOException {
     try {
       var scenario =
           ScenarioLibrary.read(
-              HomePath.of(scenarioName).toString(), new FaultSyntax(topology), seed);
+              HomePath.of(scenarioName).toString(),
+              new FaultSyntax(shape.topology(), shape.setup().zoneIds()),
+              seed);
       return startsAtFirstRequest ? scenario.startingAtFirstRequest() : scenario;
     } catch (IllegalArgumentException wrong) {
       throw new ParameterException(spec.commandLine(), wrong.getMessage(), wrong);
@@ -166,16 +175,18 @@ final class RunCommand implements Callable<Integer> {
 
   private Optional<Access> find() {
     try {
-      var words = folder.control().ask("access").strip().split(" ");
+      var lines = List.of(folder.control().ask("access").split("\n", -1));
+      if (lines.size() < ACCESS_LINES) {
+        throw new ParameterException(
+            spec.commandLine(),
+            "the running lab is of an earlier release: stop it with coffer lab down");
+      }
       return Optional.of(
           new Access(
-              new Topology(
-                  Integer.parseInt(words[0]),
-                  Integer.parseInt(words[1]),
-                  words.length > 5 ? Integer.parseInt(words[5]) : 1),
-              URI.create(words[2]),
-              new Lab.Credentials(words[3], words[4]),
-              words.length > 6 && Boolean.parseBoolean(words[6])));
+              LabShape.of(lines.subList(ACCESS_LINES, lines.size())),
+              URI.create(lines.get(0)),
+              lines.get(1),
+              new Lab.Credentials(lines.get(2), lines.get(3))));
     } catch (IOException none) {
       return Optional.empty();
     }
@@ -184,7 +195,7 @@ final class RunCommand implements Callable<Integer> {
   private int run(Scenario scenario, Access lab) throws IOException, InterruptedException {
     System.err.printf("lab: %s; live report: %s/-/lab/%n", scenario.title(), lab.endpoint());
     var client = new LabClient(lab.endpoint());
-    var report = report(new ScenarioRun(scenario, client, System.err), lab);
+    var report = report(new ScenarioRun(scenario, client, lab.region(), System.err), lab);
     var lostAnswers = lostAnswers(client);
     var replay = replay(scenario, lab);
     write(new RunReport(report, lostAnswers, replay));
@@ -195,17 +206,13 @@ final class RunCommand implements Callable<Integer> {
     return report.expectations().stream().allMatch(Report.Verdict::held) ? 0 : BROKEN;
   }
 
-  /**
-   * Returns the command that repeats this run, with a comment if it needs a lab of another size.
-   */
+  /** Returns the command that repeats this run. */
   private String replay(Scenario scenario, Access lab) {
     var words = new ArrayList<>(List.of("coffer", "lab", "run", "--seed=" + scenario.seed()));
     if (!folder.path().equals(new LabFolder().path())) {
       words.add("--folder=" + folder.path());
     }
-    if (lab.strict()) {
-      words.add("--strict");
-    }
+    words.addAll(lab.shape().options());
     if (startsAtFirstRequest) {
       words.add("--start-at-first-request");
     }
@@ -214,13 +221,7 @@ final class RunCommand implements Callable<Integer> {
     }
     words.addAll(List.of(scenarioName, "--"));
     words.addAll(command);
-    var size = lab.topology();
-    var comment =
-        size.equals(USUAL_SIZE)
-            ? ""
-            : " # in a lab with --zones %d --nodes %d --drives %d"
-                .formatted(size.zones(), size.nodesPerZone(), size.drives());
-    return ShellLine.of(words, lab.credentials().secretAccessKey()) + comment;
+    return ShellLine.of(words, lab.credentials().secretAccessKey());
   }
 
   /** The report of a run is written even if its lab has ended meanwhile. */
@@ -237,9 +238,10 @@ final class RunCommand implements Callable<Integer> {
     if (!proxied) {
       return run.run(command, lab.credentials());
     }
-    var hosts = new AwsHosts(lab.topology().zoneNames());
+    var hosts = new AwsHosts(lab.shape().setup().zoneIds());
     try (var proxy =
-        AwsProxy.start(lab.endpoint(), hosts, note -> System.err.println("lab: " + note))) {
+        AwsProxy.start(
+            lab.endpoint(), hosts, lab.region(), note -> System.err.println("lab: " + note))) {
       return run.run(command, lab.credentials(), Optional.of(proxy));
     }
   }

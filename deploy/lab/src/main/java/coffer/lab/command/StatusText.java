@@ -36,12 +36,13 @@ final class StatusText {
     return text.append(
             """
             to use it with the AWS CLI and SDKs:
-              export AWS_ENDPOINT_URL=%s AWS_DEFAULT_REGION=us-east-1
+              export AWS_ENDPOINT_URL=%s AWS_DEFAULT_REGION=%s
               export AWS_ACCESS_KEY_ID=%s AWS_SECRET_ACCESS_KEY=%s
               aws s3 cp README.md s3://%s/
             """
                 .formatted(
                     lab.endpoint(),
+                    lab.region(),
                     credentials.accessKeyId(),
                     credentials.secretAccessKey(),
                     LocalLab.bucketIn(lab.zones().getFirst().name())))

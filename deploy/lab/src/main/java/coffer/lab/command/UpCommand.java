@@ -1,7 +1,6 @@
 package coffer.lab.command;
 
 import coffer.lab.cluster.Reason;
-import coffer.lab.cluster.Topology;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,28 +25,13 @@ import picocli.CommandLine.Spec;
     },
     sortOptions = false)
 final class UpCommand implements Callable<Integer> {
-  private static final int COUNT_MAX = 9;
-
-  /** More do not fit on one machine, nor do the relays between them. */
-  private static final int NODES_MAX = 12;
-
   private static final int PORT_MAX = 65_535;
   private static final Duration READY_MAX = Duration.ofMinutes(10);
   private static final int LINES_SHOWN = 15;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Option(names = "--zones", paramLabel = "N", description = "number of zones (default: 3)")
-  private int zones = 3;
-
-  @Option(names = "--nodes", paramLabel = "N", description = "nodes in each zone (default: 1)")
-  private int nodes = 1;
-
-  @Option(
-      names = "--drives",
-      paramLabel = "N",
-      description = "drives in each node, with its data folder (default: 1)")
-  private int drives = 1;
+  @Mixin private LabOptions options = new LabOptions();
 
   @Option(
       names = "--port",
@@ -55,31 +39,42 @@ final class UpCommand implements Callable<Integer> {
       description = "port of the endpoint for all zones (default: any free port)")
   private int port;
 
-  @Option(names = "--strict", description = "nodes refuse what AWS refuses")
-  private boolean strict;
+  @Option(
+      names = "--attached",
+      description =
+          "for test tools: stays in the foreground, prints the endpoints and credentials as a line"
+              + " of JSON, and ends with its standard input")
+  private boolean attached;
 
   @Mixin private LabFolder folder = new LabFolder();
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    require(zones >= 1 && zones <= COUNT_MAX, "--zones needs a number from 1 to " + COUNT_MAX);
-    require(nodes >= 1 && nodes <= COUNT_MAX, "--nodes needs a number from 1 to " + COUNT_MAX);
-    require(zones * nodes <= NODES_MAX, "a lab has at most " + NODES_MAX + " nodes");
-    require(
-        drives >= 1 && drives <= Topology.DRIVES_MAX,
-        "--drives needs a number from 1 to " + Topology.DRIVES_MAX);
+    LabShape shape;
+    try {
+      shape = options.shape();
+    } catch (IllegalArgumentException wrong) {
+      throw new ParameterException(spec.commandLine(), wrong.getMessage(), wrong);
+    }
     require(port >= 0 && port <= PORT_MAX, "--port needs a number from 0 to " + PORT_MAX);
+    if (attached && !spec.commandLine().getParseResult().hasMatchedOption("--folder")) {
+      folder = new LabFolder(Files.createTempDirectory("coffer-lab-"));
+    }
     if (folder.supervised()) {
       throw new IOException(
           "a lab is already running: see coffer lab status, or stop it with coffer lab down");
     }
-    if (folder.clear()) {
+    if (folder.clear() && !attached) {
       System.out.println("lab: deleted the data of an earlier lab");
     }
     folder.create();
+    if (attached) {
+      new AttachedLab(folder).run(shape, port);
+      return 0;
+    }
     long start = System.nanoTime();
     try {
-      await(startSupervisor());
+      await(startSupervisor(shape));
     } catch (IOException failed) {
       folder.clearButLogs();
       throw new IOException(Reason.of(failed) + "\n" + keptLogs(), failed);
@@ -113,7 +108,7 @@ final class UpCommand implements Callable<Integer> {
     }
   }
 
-  private Process startSupervisor() throws IOException {
+  private Process startSupervisor(LabShape shape) throws IOException {
     // What the lab writes is its owner's alone. This process has the umask of its caller.
     var words = new ArrayList<>(List.of("/bin/sh", "-c", "umask 077 && exec \"$@\"", "sh"));
     // Neither the end of the terminal nor its keys reach the lab.
@@ -132,11 +127,8 @@ final class UpCommand implements Callable<Integer> {
             System.getProperty("java.class.path"),
             Supervisor.class.getName(),
             folder.path().toString(),
-            Integer.toString(zones),
-            Integer.toString(nodes),
-            Integer.toString(port),
-            Integer.toString(drives),
-            Boolean.toString(strict)));
+            Integer.toString(port)));
+    words.addAll(shape.words());
     var process =
         new ProcessBuilder(words)
             .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))

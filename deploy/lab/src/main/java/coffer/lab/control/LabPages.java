@@ -7,7 +7,6 @@ import coffer.lab.cluster.Reason;
 import coffer.lab.cluster.RootClient;
 import coffer.lab.fault.FaultForm;
 import coffer.lab.fault.FaultForms;
-import coffer.lab.fault.FaultSyntax;
 import coffer.lab.fault.InjectedFault;
 import coffer.lab.gateway.LocalPages;
 import coffer.lab.report.LabFiles;
@@ -19,6 +18,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,9 +70,11 @@ final class LabPages implements LocalPages {
             case "POST report" -> restart(request);
             case "GET lab" -> json(description());
             case "GET faults" -> json(lab.faults().stream().map(LabPages::described).toList());
-            case "POST faults" ->
-                json(described(lab.inject(new FaultSyntax(lab.topology()).parse(request.body()))));
+            case "POST faults" -> json(described(lab.inject(request.body())));
             case "DELETE faults" -> healed();
+            case "POST reset" -> reset();
+            case "GET clock" -> clock();
+            case "POST clock" -> advanced(request);
             case "GET lost-answers" -> json(recorder.lostAnswers());
             case "POST objects" -> json(checkObjects());
             case "POST hold" -> done(hold::begin);
@@ -95,7 +99,7 @@ final class LabPages implements LocalPages {
   private CheckedObjects checkObjects() throws IOException {
     var root = lab.credentials();
     var credentials = new Credentials(root.accessKeyId(), root.secretAccessKey());
-    return new ObjectCheck(new RootClient(List.of(lab.endpoint()), credentials))
+    return new ObjectCheck(new RootClient(List.of(lab.endpoint()), credentials, lab.region()))
         .check(recorder.written());
   }
 
@@ -146,12 +150,41 @@ final class LabPages implements LocalPages {
     return new Response(200, TEXT, "");
   }
 
+  private Response reset() throws IOException {
+    lab.reset();
+    return new Response(200, TEXT, "");
+  }
+
+  private Response advanced(Request request) throws IOException {
+    var time = parameters(request.query()).get("advance");
+    if (time == null) {
+      throw new IllegalArgumentException("the time is missing, as in /-/lab/clock?advance=31d");
+    }
+    lab.advance(ClockText.parse(time));
+    return clock();
+  }
+
+  private Response clock() {
+    var real = Instant.now();
+    var now = lab.now();
+    return json(
+        Map.of(
+            "now",
+            now.truncatedTo(ChronoUnit.MILLIS).toString(),
+            "offsetSeconds",
+            Duration.between(real, now).toSeconds()));
+  }
+
   private Map<String, Object> description() {
     var zones = new TreeMap<String, String>();
     lab.zones().forEach(zone -> zones.put(zone.name(), zone.endpoint().toString()));
     return Map.of(
         "endpoint",
         lab.endpoint().toString(),
+        "region",
+        lab.region(),
+        "zoneIds",
+        lab.zones().stream().map(Lab.Zone::name).toList(),
         "zones",
         zones,
         "nodes",

@@ -44,6 +44,12 @@ public final class LabRecord implements AutoCloseable {
     }
 
     @Override
+    public void reset() {
+      hold.end();
+      recorder.restart("Lab");
+    }
+
+    @Override
     public void begun() {
       recorder.begun();
     }

@@ -47,7 +47,7 @@ public final class FaultInjector implements AutoCloseable {
     this.traffic = traffic;
     this.conditions = new NodeConditions(this::set);
     this.keeper = new NodeKeeper(cluster, this::restore, restarts);
-    this.keys = new KeyStates(new RootClient(cluster.endpoints(), cluster.credentials()));
+    this.keys = new KeyStates(root(cluster));
   }
 
   /**
@@ -116,8 +116,12 @@ public final class FaultInjector implements AutoCloseable {
     };
   }
 
+  private static RootClient root(LocalCluster cluster) {
+    return new RootClient(cluster.endpoints(), cluster.credentials(), cluster.region());
+  }
+
   private List<NodeId> in(ZoneName zone) {
-    return nodes().stream().filter(node -> zone.includes(node.zoneName())).toList();
+    return nodes().stream().filter(node -> zone.includes(cluster.zoneOf(node))).toList();
   }
 
   private List<NodeId> nodes() {
@@ -155,7 +159,7 @@ public final class FaultInjector implements AutoCloseable {
     var ways = new ArrayList<Way>();
     for (var from : in(zone)) {
       for (var to : nodes()) {
-        boolean counted = zone.includes(to.zoneName()) && to.zone() < from.zone();
+        boolean counted = zone.includes(cluster.zoneOf(to)) && to.zone() < from.zone();
         if (to.zone() != from.zone() && !counted) {
           ways.add(new Way(from, to));
         }
@@ -165,8 +169,7 @@ public final class FaultInjector implements AutoCloseable {
   }
 
   private Optional<Undo> unreachable(String kind, String name) throws IOException {
-    var root = new RootClient(cluster.endpoints(), cluster.credentials());
-    if (root.iam("GetTarget", Map.of("Kind", kind, "Name", name)).failed()) {
+    if (root(cluster).iam("GetTarget", Map.of("Kind", kind, "Name", name)).failed()) {
       throw new IOException("there is no " + kind + " " + name + "; see coffer target list");
     }
     return everywhere(new Condition.Unreachable(kind + "/" + name));

@@ -13,11 +13,20 @@ public final class FaultSyntax {
   private static final String FOR = "for";
 
   private final Topology topology;
+  private final List<String> zoneIds;
 
   /**
    * @param topology the nodes and zones that faults may name
    */
   public FaultSyntax(Topology topology) {
+    this(topology, topology.zoneNames());
+  }
+
+  /**
+   * @param zoneIds the names that the zones have in place of the topology's, which remain valid
+   */
+  public FaultSyntax(Topology topology, List<String> zoneIds) {
+    this.zoneIds = List.copyOf(zoneIds);
     this.topology = topology;
   }
 
@@ -32,7 +41,7 @@ public final class FaultSyntax {
     var form = form(words.get(0));
     int end = words.size() - (duration.isPresent() ? 2 : 0);
     try {
-      var parameters = new FaultWords(topology, words.subList(1, end));
+      var parameters = new FaultWords(topology, zoneIds, words.subList(1, end));
       var fault = form.reader().read(parameters);
       if (parameters.more()) {
         throw new IllegalArgumentException("unexpected argument " + parameters.word(""));

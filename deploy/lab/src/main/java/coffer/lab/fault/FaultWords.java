@@ -12,9 +12,11 @@ import java.util.List;
 /** The words of a fault that are not read yet. */
 public final class FaultWords {
   private final Topology topology;
+  private final List<String> zoneIds;
   private final Deque<String> left;
 
-  FaultWords(Topology topology, List<String> words) {
+  FaultWords(Topology topology, List<String> zoneIds, List<String> words) {
+    this.zoneIds = zoneIds;
     this.topology = topology;
     this.left = new ArrayDeque<>(words);
   }
@@ -80,7 +82,12 @@ public final class FaultWords {
   /** Takes the name of a zone, or {@code all}. */
   public ZoneName zone() {
     var name = word("a zone");
-    var known = new ArrayList<>(topology.zoneNames());
+    int position = topology.zoneNames().indexOf(name);
+    // Scenarios with the usual names work in every lab.
+    if (position >= 0 && !zoneIds.contains(name)) {
+      return new ZoneName(zoneIds.get(position));
+    }
+    var known = new ArrayList<>(zoneIds);
     known.add(ZoneName.ALL.name());
     if (!known.contains(name)) {
       throw new IllegalArgumentException("there is no zone " + name + Suggestion.of(name, known));

@@ -50,7 +50,7 @@ final class Node {
       wire.close();
     }
     try {
-      return Wire.to(address, tunneled ? Optional.of(Tunnel.SOURCE) : Optional.empty());
+      return Wire.to(address, tunneled ? Optional.of(Tunnel.source()) : Optional.empty());
     } catch (IOException refused) {
       ready = false;
       throw refused;

@@ -14,6 +14,9 @@ public interface RequestListener {
    */
   default void arrived(String client) {}
 
+  /** The lab has been reset, so that earlier requests no longer tell what it stores. */
+  default void reset() {}
+
   /** The gateway begins to serve a request. */
   default void begun() {}
 

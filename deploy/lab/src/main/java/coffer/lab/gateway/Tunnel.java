@@ -1,5 +1,6 @@
 package coffer.lab.gateway;
 
+import coffer.lab.cluster.LoopbackAddresses;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -23,6 +24,14 @@ public record Tunnel(String tlsVersion) {
 
   private static final String HEADER = "x-coffer-lab-tls";
   private static final Pattern ORIGIN = Pattern.compile("https://[^/?]*/?");
+
+  /**
+   * Returns {@link #SOURCE} if the machine has that address. Otherwise all requests come from the
+   * one that it has, and the nodes also believe the forwarding headers of clients.
+   */
+  public static String source() {
+    return LoopbackAddresses.areMany() ? SOURCE : "127.0.0.1";
+  }
 
   /** Returns the bytes that precede the client's first request. */
   public byte[] opening() {

@@ -36,19 +36,22 @@ public final class AwsProxy implements AutoCloseable {
   private final ServerSocket server;
   private final InetSocketAddress gateway;
   private final AwsHosts hosts;
+  private final String region;
   private final SSLSocketFactory tls;
   private final ClientSetup setup;
   private final Consumer<String> notes;
   private final Set<String> noted = ConcurrentHashMap.newKeySet();
   private final Set<Socket> clients = ConcurrentHashMap.newKeySet();
 
-  private AwsProxy(ServerSocket server, URI gateway, AwsHosts hosts, Consumer<String> notes)
+  private AwsProxy(
+      ServerSocket server, URI gateway, AwsHosts hosts, String region, Consumer<String> notes)
       throws IOException {
     this.server = server;
     this.gateway = new InetSocketAddress(LOOPBACK, gateway.getPort());
     this.hosts = hosts;
+    this.region = region;
     this.notes = notes;
-    var identity = ProxyIdentity.create(hosts.names());
+    var identity = ProxyIdentity.create(hosts.names(region));
     this.tls = identity.server().getSocketFactory();
     var address = URI.create("http://127.0.0.1:" + server.getLocalPort());
     this.setup = ClientSetup.write(address, identity.authority());
@@ -62,9 +65,15 @@ public final class AwsProxy implements AutoCloseable {
    */
   public static AwsProxy start(URI gateway, AwsHosts hosts, Consumer<String> notes)
       throws IOException {
+    return start(gateway, hosts, AwsHosts.REGION, notes);
+  }
+
+  /** Like {@link #start(URI, AwsHosts, Consumer)}, for a lab in any region. */
+  public static AwsProxy start(URI gateway, AwsHosts hosts, String region, Consumer<String> notes)
+      throws IOException {
     var server = new ServerSocket(0, CONNECTIONS_MAX, LOOPBACK);
     try {
-      var proxy = new AwsProxy(server, gateway, hosts, notes);
+      var proxy = new AwsProxy(server, gateway, hosts, region, notes);
       Thread.ofVirtual().name("proxy").start(proxy::accept);
       return proxy;
     } catch (IOException failed) {
@@ -101,7 +110,7 @@ public final class AwsProxy implements AutoCloseable {
       client.setTcpNoDelay(true);
       client.setSoTimeout(OPENING_MILLIS_MAX);
       var request = ProxyRequest.read(client.getInputStream());
-      var refusal = request.refusal(hosts);
+      var refusal = request.refusal(hosts, region);
       if (refusal.isPresent()) {
         refuse(client, 403, refusal.get());
       } else {

@@ -46,13 +46,16 @@ record ProxyRequest(boolean connects, String host, String port) {
   }
 
   /** Returns a sentence on why the lab does not serve the request; empty if it does. */
-  Optional<String> refusal(AwsHosts hosts) {
+  Optional<String> refusal(AwsHosts hosts, String region) {
     if (host.isEmpty()) {
       return Optional.of("refused a request without a valid host: this port is an HTTPS proxy");
     }
     var onlyHttps =
         Optional.of("the lab answers for it only over HTTPS, with CONNECT to port 443")
             .filter(any -> !connects || !port.equals("443"));
-    return hosts.refusal(host).or(() -> onlyHttps).map(why -> "refused " + host + ": " + why);
+    return hosts
+        .refusal(region, host)
+        .or(() -> onlyHttps)
+        .map(why -> "refused " + host + ": " + why);
   }
 }

@@ -1,7 +1,6 @@
 package coffer.lab.scenario;
 
 import coffer.lab.Lab;
-import coffer.lab.proxy.AwsHosts;
 import coffer.lab.proxy.AwsProxy;
 import java.net.URI;
 import java.util.ArrayList;
@@ -38,6 +37,7 @@ final class CommandVariables {
   static Optional<String> direct(
       Map<String, String> variables,
       URI endpoint,
+      String region,
       Lab.Credentials credentials,
       Optional<AwsProxy> proxy) {
     var callers = new TreeMap<>(variables);
@@ -46,8 +46,8 @@ final class CommandVariables {
         .removeIf(one -> leadsAway(one.getKey(), one.getValue(), proxy.isPresent()));
     proxy.ifPresentOrElse(
         one -> one.direct(variables), () -> variables.put("AWS_ENDPOINT_URL", endpoint.toString()));
-    variables.put("AWS_DEFAULT_REGION", AwsHosts.REGION);
-    variables.put("AWS_REGION", AwsHosts.REGION);
+    variables.put("AWS_DEFAULT_REGION", region);
+    variables.put("AWS_REGION", region);
     variables.put("AWS_ACCESS_KEY_ID", credentials.accessKeyId());
     variables.put("AWS_SECRET_ACCESS_KEY", credentials.secretAccessKey());
     variables.put("COFFER_LAB_URL", endpoint + "/-/lab/");

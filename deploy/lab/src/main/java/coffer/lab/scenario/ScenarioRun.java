@@ -4,6 +4,7 @@ import coffer.lab.Lab;
 import coffer.lab.cluster.Reason;
 import coffer.lab.control.CheckedObjects;
 import coffer.lab.control.LabClient;
+import coffer.lab.proxy.AwsHosts;
 import coffer.lab.proxy.AwsProxy;
 import coffer.lab.report.LostAnswers;
 import coffer.lab.report.Report;
@@ -24,6 +25,7 @@ public final class ScenarioRun {
 
   private final Scenario scenario;
   private final LabClient lab;
+  private final String region;
   private final PrintStream console;
   private final List<String> notInjected = new ArrayList<>();
   private int reached;
@@ -32,6 +34,12 @@ public final class ScenarioRun {
    * @param console for the progress
    */
   public ScenarioRun(Scenario scenario, LabClient lab, PrintStream console) {
+    this(scenario, lab, AwsHosts.REGION, console);
+  }
+
+  /** A run in a lab of any region. */
+  public ScenarioRun(Scenario scenario, LabClient lab, String region, PrintStream console) {
+    this.region = region;
     this.scenario = scenario;
     this.lab = lab;
     this.console = console;
@@ -100,7 +108,7 @@ public final class ScenarioRun {
   private Process start(List<String> command, Lab.Credentials credentials, Optional<AwsProxy> proxy)
       throws IOException {
     var builder = new ProcessBuilder(command).inheritIO();
-    CommandVariables.direct(builder.environment(), lab.endpoint(), credentials, proxy)
+    CommandVariables.direct(builder.environment(), lab.endpoint(), region, credentials, proxy)
         .ifPresent(changes -> console.println("lab: in the command's environment, " + changes));
     return builder.start();
   }

@@ -32,7 +32,7 @@ final class AwsHostsTest {
         "sqs.us-east-1.amazonaws.com"
       })
   void theServicesOfTheLabAreAnswered(String host) {
-    assertEquals(Optional.empty(), hosts.refusal(host));
+    assertEquals(Optional.empty(), hosts.refusal(AwsHosts.REGION, host));
   }
 
   @ParameterizedTest
@@ -50,7 +50,7 @@ final class AwsHostsTest {
     "127.0.0.1, forwards nothing"
   })
   void otherHostsAreRefusedWithARemedy(String host, String remedy) {
-    var refusal = hosts.refusal(host).orElseThrow();
+    var refusal = hosts.refusal(AwsHosts.REGION, host).orElseThrow();
     assertTrue(refusal.contains(remedy), refusal);
   }
 }

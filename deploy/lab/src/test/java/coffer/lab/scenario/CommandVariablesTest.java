@@ -74,6 +74,6 @@ final class CommandVariablesTest {
   private Optional<String> direct() {
     var endpoint = URI.create("http://127.0.0.1:1");
     return CommandVariables.direct(
-        variables, endpoint, new Lab.Credentials("id", "key"), Optional.empty());
+        variables, endpoint, "us-east-1", new Lab.Credentials("id", "key"), Optional.empty());
   }
 }
