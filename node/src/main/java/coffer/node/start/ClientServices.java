@@ -93,11 +93,16 @@ final class ClientServices {
 
   private final NodeSettings settings;
   private final EndpointSettings endpoint;
+
+  /** The time that clients see, which in a lab may be ahead of the machine's. */
   private final Clock clock;
+
+  private final Clock machineClock;
   private final NodeComponents base;
   private final Pacing pacing;
   private final BooleanSupplier ready;
   private final BiConsumer<String, AutoCloseable> stopWith;
+  private final NodeDeclarations declarations;
   private final LockedObjectKeys lockedObjectKeys = new LockedObjectKeys();
 
   /**
@@ -112,11 +117,18 @@ final class ClientServices {
       BiConsumer<String, AutoCloseable> stopWith) {
     this.settings = configuration.settings();
     this.endpoint = configuration.endpoint();
-    this.clock = clock;
+    this.clock = base.time().lead().over(clock);
+    this.machineClock = clock;
     this.base = base;
     this.pacing = pacing;
-    this.ready = ready;
+    this.declarations =
+        new NodeDeclarations(configuration.declarations(), base, settings.zone(), this::zones);
+    this.ready = () -> ready.getAsBoolean() && declarations.inPlace();
     this.stopWith = stopWith;
+  }
+
+  NodeDeclarations declarations() {
+    return declarations;
   }
 
   /** Builds the gateway and starts listening; returns the port. */
@@ -137,7 +149,7 @@ final class ClientServices {
     var load = HttpServer.loadControl(base.system());
     var health = health(folder, quarantine, mirrors);
     health.watchBacklogs(events::backlogs);
-    health.watchTrust(() -> NodeAuthority.health(base, clock));
+    health.watchTrust(() -> NodeAuthority.health(base, machineClock));
     health.watchOverload(
         () ->
             load.overload()
@@ -175,9 +187,9 @@ final class ClientServices {
     if (!settings.s3() && base.others().isEmpty()) {
       keys.addTo(base.workers().group());
       rekey.serve(Optional.empty());
-      int port =
-          keys.listen(
-              new KeyServiceGateway(keys.dependencies())::handle, Optional.of(trace), drain);
+      var gateway = new KeyServiceGateway(keys.dependencies());
+      declarations.start(folder.nodeId(), keys.accounts()::ids, gateway::declarer, stopWith);
+      int port = keys.listen(gateway::handle, Optional.of(trace), drain);
       EndpointRoutes.addTo(admin, settings.withPort(port), keys.dependencies().ready());
       NodeAdmin.serve(admin, folder.path(), base, stopWith);
       return port;
@@ -235,7 +247,8 @@ final class ClientServices {
     var principals = services.iam().directory().binding();
     var queues = events.queues();
     var notifications = new Notifications(List.of(queues.access(), webhooks), listeners);
-    var jobs = new Jobs(index.jobRows());
+    var jobRows = index.jobRows();
+    var jobs = new Jobs(jobRows);
     var defaults = StoreDefaults.of(folder).in(settings.clients().strictness());
     var gateway =
         new Gateway(
@@ -301,6 +314,12 @@ final class ClientServices {
     } else {
       deliveries.inventory(keys.accounts()::ids);
     }
+    declarations.start(folder.nodeId(), keys.accounts()::ids, gateway::declarer, stopWith);
+    LabAccess.offer(
+        base,
+        buckets,
+        declarations,
+        () -> new StoreContents(index, keys.revocations(), jobRows, events.outboxes()));
     // Other nodes of the cluster may have S3, and this one their objects.
     int port =
         keys.listen(
@@ -333,7 +352,7 @@ final class ClientServices {
     tasks.every(
         OperatorCertificate.REFRESH_INTERVAL,
         "reloading the TLS certificate",
-        () -> certificate.refresh(clock.instant()));
+        () -> certificate.refresh(machineClock.instant()));
     stopWith.accept("watch of the TLS certificate", tasks);
   }
 
@@ -364,7 +383,8 @@ final class ClientServices {
   }
 
   private Quarantine ownQuarantine() {
-    var kept = NodeQuarantine.start(settings, base.index(), base.disk(), clock, base.workers());
+    var kept =
+        NodeQuarantine.start(settings, base.index(), base.disk(), machineClock, base.workers());
     stopWith.accept("quarantine", kept);
     return kept.quarantine();
   }
