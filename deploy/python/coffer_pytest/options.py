@@ -14,7 +14,7 @@ class Options:
     zone_ids: tuple[str, ...] = ()
     nodes: int = 1
     drives: int = 1
-    region: str = "us-east-1"
+    region: str | None = None
     config: Path | None = None
     strict: bool = True
 
@@ -34,7 +34,9 @@ class Options:
     def arguments(self) -> list[str]:
         """Returns the options of `coffer lab up`."""
         zones = (len(self.zone_ids) or 1) if self.zones is None else self.zones
-        words = [f"--zones={zones}", f"--nodes={self.nodes}", f"--drives={self.drives}", f"--region={self.region}"]
+        words = [f"--zones={zones}", f"--nodes={self.nodes}", f"--drives={self.drives}"]
+        if self.region:
+            words.append(f"--region={self.region}")
         if self.zone_ids:
             words.append(f"--zone-ids={','.join(self.zone_ids)}")
         if self.config:

@@ -47,8 +47,8 @@ public @interface CofferLab {
   /** Whether the nodes run in strict mode, in which they refuse what AWS refuses. */
   boolean strict() default false;
 
-  /** The region for which clients sign their requests. */
-  String region() default "us-east-1";
+  /** The region. By default it is that of the configuration, or else {@code us-east-1}. */
+  String region() default "";
 
   /** The IDs of the zones, such as {@code use1-az4}, which are part of directory buckets' names. */
   String[] zoneIds() default {};

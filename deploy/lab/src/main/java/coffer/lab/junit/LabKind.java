@@ -15,7 +15,7 @@ import java.util.Optional;
 record LabKind(
     Topology topology,
     boolean strict,
-    String region,
+    Optional<String> region,
     List<String> zoneIds,
     Optional<Path> config,
     boolean reset) {
@@ -26,12 +26,14 @@ record LabKind(
     return new LabKind(
         new Topology(zones, wanted.nodes(), wanted.drives()),
         wanted.strict(),
-        wanted.region(),
+        given(wanted.region()),
         zoneIds,
-        Optional.of(wanted.config())
-            .filter(name -> !name.isEmpty())
-            .map(name -> Path.of(name).toAbsolutePath()),
+        given(wanted.config())            .map(name -> Path.of(name).toAbsolutePath()),
         wanted.reset());
+  }
+
+  private static Optional<String> given(String attribute) {
+    return attribute.isEmpty() ? Optional.empty() : Optional.of(attribute);
   }
 
   /** Returns the options of {@code coffer lab up} for such a lab. */
@@ -40,7 +42,7 @@ record LabKind(
     words.add("--zones=" + topology.zones());
     words.add("--nodes=" + topology.nodesPerZone());
     words.add("--drives=" + topology.drives());
-    words.add("--region=" + region);
+    region.ifPresent(name -> words.add("--region=" + name));
     if (!zoneIds.isEmpty()) {
       words.add("--zone-ids=" + String.join(",", zoneIds));
     }

@@ -1,6 +1,7 @@
 package coffer.lab.junit;
 
 import coffer.lab.Lab;
+import coffer.lab.LabSetup;
 import coffer.lab.LocalLab;
 import coffer.lab.cluster.FolderTree;
 import coffer.lab.cluster.ProductCommand;
@@ -18,6 +19,7 @@ record SharedLab(LocalLab running, LabRecord record, Path folder) implements Run
     @Override
     public RunningLab start(LabKind kind, Path installation)
         throws IOException, InterruptedException {
+      var setup = new LabSetup(kind.strict(), kind.region(), kind.zoneIds(), kind.config());
       var product = ProductCommand.of(installation);
       var folder = Files.createTempDirectory("coffer-lab-");
       var record = new LabRecord(folder.resolve("requests.jsonl"));
@@ -25,7 +27,7 @@ record SharedLab(LocalLab running, LabRecord record, Path folder) implements Run
           new LocalLab.Settings(kind.topology(), folder.resolve("lab"), product, 0, SEED);
       try {
         return new SharedLab(
-            LocalLab.start(settings, record.observers(), kind.strict()), record, folder);
+            LocalLab.start(settings, record.observers(), setup), record, folder);
       } catch (IOException failed) {
         record.close();
         var logs = settings.folder().resolve("logs");
