@@ -17,5 +17,10 @@
       <artifactId>jackson-databind</artifactId>
       <version>@JACKSON@</version>
     </dependency>
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <version>1.0.0</version>
+    </dependency>
   </dependencies>
 </project>

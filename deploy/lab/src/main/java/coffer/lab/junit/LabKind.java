@@ -28,7 +28,7 @@ record LabKind(
         wanted.strict(),
         given(wanted.region()),
         zoneIds,
-        given(wanted.config())            .map(name -> Path.of(name).toAbsolutePath()),
+        given(wanted.config()).map(name -> Path.of(name).toAbsolutePath()),
         wanted.reset());
   }
 

@@ -95,7 +95,8 @@ final class RemoteLab implements Lab {
   private InjectedFault injected(JsonNode fault) {
     return new InjectedFault(
         fault.required("number").asInt(),
-        new FaultSyntax(topology, zones().stream().map(Zone::name).toList()).parse(fault.required("fault").asText()),
+        new FaultSyntax(topology, zones().stream().map(Zone::name).toList())
+            .parse(fault.required("fault").asText()),
         Instant.parse(fault.required("began").asText()),
         Optional.empty());
   }

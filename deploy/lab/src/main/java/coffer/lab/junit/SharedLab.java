@@ -26,8 +26,7 @@ record SharedLab(LocalLab running, LabRecord record, Path folder) implements Run
       var settings =
           new LocalLab.Settings(kind.topology(), folder.resolve("lab"), product, 0, SEED);
       try {
-        return new SharedLab(
-            LocalLab.start(settings, record.observers(), setup), record, folder);
+        return new SharedLab(LocalLab.start(settings, record.observers(), setup), record, folder);
       } catch (IOException failed) {
         record.close();
         var logs = settings.folder().resolve("logs");
