@@ -23,7 +23,7 @@ HOME = tempfile.TemporaryDirectory()
 Path(HOME.name, "config").write_text(
     f"[profile real]\nregion = ap-south-1\nendpoint_url = {REAL_URL}\naws_access_key_id = REAL\naws_secret_access_key = real\n"
 )
-SETTINGS = {"AWS_CONFIG_FILE": f"{HOME.name}/config", "AWS_PROFILE": "real", "AWS_ENDPOINT_URL_S3": REAL_URL, "AWS_MAX_ATTEMPTS": "2"}
+SETTINGS = {"AWS_CONFIG_FILE": f"{HOME.name}/config", "AWS_PROFILE": "real", "AWS_ENDPOINT_URL_S3": REAL_URL, "AWS_MAX_ATTEMPTS": "5"}
 os.environ.update(SETTINGS, AWS_EC2_METADATA_DISABLED="true")
 
 EARLY_SESSION = boto3.Session()
