@@ -10,6 +10,11 @@
   <artifactId>lab</artifactId>
   <name>Coffer: lab</name>
 
+  <properties>
+    <!-- That of the toolchain. -->
+    <javac>javac</javac>
+  </properties>
+
   <!-- Knows Coffer only as its users do: by its command line and over HTTP. It runs with a node's libraries, so that packages
     need no others: only what a node has may stand here without a scope. -->
   <dependencies>
@@ -97,7 +102,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>javac</executable>
+              <executable>${javac}</executable>
               <classpathScope>compile</classpathScope>
               <arguments>
                 <argument>-J-XX:TieredStopAtLevel=1</argument>
@@ -157,6 +162,16 @@
   </build>
 
   <profiles>
+    <!-- There is no toolchain then, and the PATH may have no compiler. -->
+    <profile>
+      <id>java-25</id>
+      <activation>
+        <jdk>[25,26)</jdk>
+      </activation>
+      <properties>
+        <javac>${java.home}/bin/javac</javac>
+      </properties>
+    </profile>
     <!-- Playwright drives the console in a browser. A build without tests does not download its 200 MB. -->
     <profile>
       <id>browser</id>

@@ -1,6 +1,7 @@
 package coffer.lab.junit;
 
 import coffer.lab.Lab;
+import java.util.Objects;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
@@ -48,11 +49,9 @@ final class LabExtension
   @SuppressWarnings("deprecation")
   private static Lab lab(ExtensionContext context) {
     // The root's store is closed at the end of the test run.
-    return context
-        .getRoot()
-        .getStore(LABS)
-        .getOrComputeIfAbsent(kind(context), LabStart::of, RunningLab.class)
-        .lab();
+    var store = context.getRoot().getStore(LABS);
+    var running = store.getOrComputeIfAbsent(kind(context), LabStart::of, RunningLab.class);
+    return Objects.requireNonNull(running).lab();
   }
 
   /** Reads the annotation of the test's class, or else of the nearest class around it. */
