@@ -8,11 +8,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 final class ProcessListTest {
+  @Test
+  void aProcessIsRecognizedWithoutProc() throws IOException, InterruptedException {
+    var other = new ProcessBuilder("cat").start();
+    var identity = ProcessIdentity.byJdk(other.pid());
+    assertEquals(identity, ProcessIdentity.parse(identity.orElseThrow().toString()));
+    assertEquals(identity, ProcessIdentity.byJdk(other.pid()));
+
+    other.destroyForcibly().waitFor();
+    assertEquals(Optional.empty(), ProcessIdentity.byJdk(other.pid()));
+  }
+
   @TempDir private Path folder;
 
   @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -28,11 +29,12 @@ final class RelayTest {
   private final Link back = new Link(new SplittableRandom(2));
   private ServerSocket server;
   private Relay relay;
+  private Thread echoing;
 
   @BeforeEach
   void start() throws IOException {
     server = new ServerSocket(0, 50, LOOPBACK);
-    Thread.ofVirtual().start(this::echo);
+    echoing = Thread.ofVirtual().start(this::echo);
     var target = new InetSocketAddress(LOOPBACK, server.getLocalPort());
     relay =
         Relay.start(
@@ -103,6 +105,30 @@ final class RelayTest {
     first.undo();
     second.undo();
     assertTrue(there.free() && back.free());
+  }
+
+  @Test
+  void connectionsAreRefusedWhileTheTargetIsDown() throws IOException, InterruptedException {
+    var at = server.getLocalSocketAddress();
+    server.close();
+    echoing.join();
+    relay.refuse();
+    relay.review();
+    assertThrows(ConnectException.class, () -> millis(1));
+
+    server = new ServerSocket();
+    server.bind(at);
+    Thread.ofVirtual().start(this::echo);
+    relay.review();
+    millis(1);
+  }
+
+  @Test
+  void aRelayNoticesByItselfThatItsTargetIsDown() throws IOException, InterruptedException {
+    server.close();
+    echoing.join();
+    assertArrayEquals(new byte[0], exchange(new byte[0]));
+    assertThrows(ConnectException.class, () -> millis(1));
   }
 
   @Test

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.lab.agent.AgentJar;
+import coffer.lab.agent.ClockAdvances;
+import coffer.lab.agent.NodeControl;
 import coffer.lab.agent.NodeHooks;
 import coffer.lab.cluster.ClusterUnderTest.Credentials;
 import java.io.IOException;
@@ -17,6 +19,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -50,6 +53,10 @@ final class ServedNodeIT {
     var nothing =
         new ProductCommand(Path.of("java"), "", "", ProductCommand.addedOptions(System.getenv()));
     var options = String.join(" ", clocks.following(NODE, nothing).options());
+    options += " " + new NodeControls(folder.resolve("controls")).prepare(NODE);
+    ClockAdvances.NONE
+        .with(Duration.ofDays(365), Instant.EPOCH)
+        .write(folder.resolve("controls").resolve(NodeControl.ADVANCES));
     var log = folder.resolve("log");
     node =
         NodeProcess.launch(
@@ -100,6 +107,9 @@ final class ServedNodeIT {
     "POST, faults, 405",
     "DELETE, faults, 405",
     "POST, report, 405",
+    "POST, reset, 405",
+    "POST, clock?advance=1y, 405",
+    "GET, clock, 404",
     "GET, faults, 404",
     "GET, report.json, 404",
     "GET, '', 404"
@@ -114,6 +124,16 @@ final class ServedNodeIT {
       assertEquals(status, client.send(request, BodyHandlers.ofString()).statusCode());
     }
     requireWhole();
+  }
+
+  @Test
+  void hasNeitherResetNorTheLabsTime() throws IOException {
+    assertFalse(new NodeControls(folder.resolve("controls")).listens(NODE));
+    requireWhole();
+    var listed = new RootClient(List.of(endpoint), ROOT).s3("GET", "/", "").body();
+    int at = listed.indexOf("<CreationDate>") + "<CreationDate>".length();
+    var created = Instant.parse(listed.substring(at, listed.indexOf('<', at)));
+    assertFalse(created.isAfter(Instant.now()), listed);
   }
 
   @Test
