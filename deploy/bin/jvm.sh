@@ -211,8 +211,10 @@ start_lab() {
   [[ -n "$LANGUAGE" ]] || unset LANGUAGE
   classes=$(echo "$lab_files"/lab-*.jar):$(class_path)
   # The proxy's TLS needs the AES instructions, which only the last tier of the compiler uses.
-  local tier=1
-  [[ " $* " != *" --proxy "* ]] || tier=4
-  exec "$java_home/bin/java" -Xmx128m -XX:+UseSerialGC "-XX:TieredStopAtLevel=$tier" "-Dcoffer.installation=$root" \
+  local compiler=(-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5) heap=128m
+  [[ " $* " != *" --proxy "* ]] || compiler=(-XX:TieredStopAtLevel=4)
+  # An attached lab is its own supervisor.
+  [[ " $* " != *" --attached "* ]] || heap=256m
+  exec "$java_home/bin/java" "-Xmx$heap" -XX:+UseSerialGC -XX:-UsePerfData "${compiler[@]}" "-Dcoffer.installation=$root" \
     -cp "$classes" coffer.lab.command.Main "$@"
 }

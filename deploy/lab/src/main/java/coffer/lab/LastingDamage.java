@@ -1,7 +1,7 @@
 package coffer.lab;
 
+import coffer.lab.cluster.LabJson;
 import coffer.lab.cluster.MonitoringPage;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -12,7 +12,6 @@ import java.util.Set;
  * itself healthy again, so the lab does not wait for that.
  */
 final class LastingDamage {
-  private static final ObjectMapper JSON = new ObjectMapper();
   private static final Set<String> LASTING = Set.of("BLOBS_LOST", "INDEX_DAMAGED");
   private static final String OF_LOST_BLOBS_TOO = "COPIES_DAMAGED";
 
@@ -34,7 +33,8 @@ final class LastingDamage {
 
   static boolean isAllIn(String status) throws IOException {
     var names =
-        JSON.readTree(status)
+        LabJson.MAPPER
+            .readTree(status)
             .path("conditions")
             .valueStream()
             .filter(condition -> !condition.path("severity").asText().equals("INFO"))

@@ -40,7 +40,26 @@ public final class LocalLab implements Lab, AutoCloseable {
     // Killed nodes would leave files.
     "-XX:-UsePerfData",
     // Nodes that start at the same time, and serve for minutes, have other work for the processor.
-    "-Dcoffer.warming-rounds=0"
+    "-Dcoffer.warming-rounds=0",
+    // By default a node begins by compiling all that was busy when its cache was trained.
+    "-XX:+UnlockDiagnosticVMOptions",
+    "-XX:-AOTReplayTraining"
+  };
+
+  /**
+   * These keep the compilers from code that runs only at the start. The launcher's options still
+   * put the ciphers first. The nodes of a cluster do without, as they would answer each other too
+   * slowly.
+   */
+  private static final String[] LONE_NODE_OPTIONS = {
+    "-XX:CICompilerCount=2",
+    "-XX:Tier3InvocationThreshold=1000",
+    "-XX:Tier3MinInvocationThreshold=500",
+    "-XX:Tier3CompileThreshold=10000",
+    "-XX:Tier4InvocationThreshold=50000",
+    "-XX:Tier4MinInvocationThreshold=6000",
+    "-XX:Tier4CompileThreshold=150000",
+    "-XX:Tier4BackEdgeThreshold=1000000"
   };
 
   private final Topology topology;
@@ -125,12 +144,13 @@ public final class LocalLab implements Lab, AutoCloseable {
   public static LocalLab start(Settings settings, Observers observers, LabSetup setup)
       throws IOException, InterruptedException {
     var region = setup.expectedRegion();
+    var product = settings.product().small().with(NODE_OPTIONS);
     var cluster =
         LocalCluster.start(
             new LocalCluster.Settings(
                 settings.topology(),
                 settings.folder(),
-                settings.product().small().with(NODE_OPTIONS),
+                settings.topology().isStandalone() ? product.with(LONE_NODE_OPTIONS) : product,
                 Optional.empty(),
                 0,
                 setup.region().map(given -> Map.of("COFFER_REGION", given)).orElse(Map.of()),

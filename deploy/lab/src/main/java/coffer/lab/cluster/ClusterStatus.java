@@ -2,7 +2,6 @@ package coffer.lab.cluster;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -16,7 +15,6 @@ import java.util.Optional;
  */
 public record ClusterStatus(
     List<Node> nodes, List<Group> groups, boolean healthy, long underReplicated) {
-  private static final JsonMapper JSON = new JsonMapper();
 
   /**
    * @param url of its S3 port
@@ -50,7 +48,7 @@ public record ClusterStatus(
   static ClusterStatus parse(String json) {
     JsonNode root;
     try {
-      root = JSON.readTree(json);
+      root = LabJson.MAPPER.readTree(json);
     } catch (JsonProcessingException malformed) {
       throw new IllegalArgumentException(malformed);
     }

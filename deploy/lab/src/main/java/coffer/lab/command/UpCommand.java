@@ -120,6 +120,9 @@ final class UpCommand implements Callable<Integer> {
         List.of(
             "-Xmx256m",
             "-XX:+UseSerialGC",
+            // It mostly copies bytes, which the second compiler would not make faster.
+            "-XX:TieredStopAtLevel=1",
+            "-XX:CompileThresholdScaling=5",
             // It would leave a file if the lab is killed.
             "-XX:-UsePerfData",
             "-Dcoffer.installation=" + System.getProperty("coffer.installation", ""),

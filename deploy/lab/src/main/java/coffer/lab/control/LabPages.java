@@ -2,6 +2,7 @@ package coffer.lab.control;
 
 import coffer.lab.Lab;
 import coffer.lab.cluster.ClusterUnderTest.Credentials;
+import coffer.lab.cluster.LabJson;
 import coffer.lab.cluster.NodeId;
 import coffer.lab.cluster.Reason;
 import coffer.lab.cluster.RootClient;
@@ -14,7 +15,6 @@ import coffer.lab.report.Recorder;
 import coffer.lab.report.Report;
 import coffer.lab.report.ReportPage;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +32,6 @@ import java.util.function.Supplier;
  * faults. The files of the console's view of the lab are below {@code /-/console/}.
  */
 final class LabPages implements LocalPages {
-  private static final ObjectMapper JSON = new ObjectMapper();
   private static final String TEXT = "text/plain";
   private static final String JSON_TYPE = "application/json";
   private static final String CONSOLE = "/-/console/";
@@ -209,7 +208,7 @@ final class LabPages implements LocalPages {
 
   private static Response json(Object value) {
     try {
-      return new Response(200, JSON_TYPE, JSON.writeValueAsString(value) + "\n");
+      return new Response(200, JSON_TYPE, LabJson.MAPPER.writeValueAsString(value) + "\n");
     } catch (JsonProcessingException impossible) {
       throw new IllegalStateException(impossible);
     }

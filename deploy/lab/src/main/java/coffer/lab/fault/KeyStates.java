@@ -1,15 +1,14 @@
 package coffer.lab.fault;
 
+import coffer.lab.cluster.LabJson;
 import coffer.lab.cluster.NodeNetwork.Undo;
 import coffer.lab.cluster.RootClient;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 
 /** The states of KMS keys, which faults change by the operations that administrators use. */
 record KeyStates(RootClient client) {
-  private static final JsonMapper JSON = new JsonMapper();
 
   /** The shortest that KMS allows. */
   private static final int WINDOW_DAYS = 7;
@@ -41,12 +40,12 @@ record KeyStates(RootClient client) {
   }
 
   private static ObjectNode of(String key) {
-    return JSON.createObjectNode().put("KeyId", key);
+    return LabJson.MAPPER.createObjectNode().put("KeyId", key);
   }
 
   private JsonNode call(String operation, ObjectNode body) throws IOException {
     var answer = client.kms(operation, body.toString());
-    var json = JSON.readTree(answer.body());
+    var json = LabJson.MAPPER.readTree(answer.body());
     if (answer.failed()) {
       throw new IOException(
           operation + ": " + json.path("__type").asText() + ": " + json.path("message").asText());
