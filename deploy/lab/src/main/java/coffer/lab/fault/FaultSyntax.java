@@ -13,11 +13,20 @@ public final class FaultSyntax {
   private static final String FOR = "for";
 
   private final Topology topology;
+  private final List<String> zoneIds;
 
   /**
    * @param topology the nodes and zones that faults may name
    */
   public FaultSyntax(Topology topology) {
+    this(topology, topology.zoneNames());
+  }
+
+  /**
+   * @param zoneIds the names that the zones have in place of the topology's, which remain valid
+   */
+  public FaultSyntax(Topology topology, List<String> zoneIds) {
+    this.zoneIds = List.copyOf(zoneIds);
     this.topology = topology;
   }
 
@@ -29,10 +38,10 @@ public final class FaultSyntax {
   public Injection parse(String text) {
     var words = List.of(text.strip().split("\\s+"));
     var duration = duration(words);
-    var form = form(words.getFirst());
+    var form = form(words.get(0));
     int end = words.size() - (duration.isPresent() ? 2 : 0);
     try {
-      var parameters = new FaultWords(topology, words.subList(1, end));
+      var parameters = new FaultWords(topology, zoneIds, words.subList(1, end));
       var fault = form.reader().read(parameters);
       if (parameters.more()) {
         throw new IllegalArgumentException("unexpected argument " + parameters.word(""));
@@ -47,7 +56,7 @@ public final class FaultSyntax {
   private static Optional<Duration> duration(List<String> words) {
     int before = words.size() - 2;
     return before > 0 && words.get(before).equals(FOR)
-        ? Optional.of(TimeText.parse(words.getLast()))
+        ? Optional.of(TimeText.parse(words.get(before + 1)))
         : Optional.empty();
   }
 
