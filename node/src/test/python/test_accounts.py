@@ -90,7 +90,9 @@ class Accounts(unittest.TestCase):
         s3.put_bucket_policy(Bucket="suspended", Policy=json.dumps(policy))
         operator.create_bucket(Bucket="copies")
         sts, kms = client("sts", key), client("kms", key)
-        temporary = client("s3", sts.get_session_token()["Credentials"])
+        issued = sts.get_session_token()["Credentials"]
+        self.assertEqual("ValidationError", outcome(sts.get_access_key_info, AccessKeyId=issued["AccessKeyId"]))
+        temporary = client("s3", issued)
         directory = "suspended--zone1-az1--x-s3"
         s3.create_bucket(
             Bucket=directory,

@@ -17,6 +17,7 @@ import java.time.Clock;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 public final class StsOperations {
   /** The operation that is called without a signature. */
   public static final String UNSIGNED = "AssumeRoleWithWebIdentity";
+
+  private static final Pattern TEMPORARY_ID = Pattern.compile("ASIA[A-Z0-9]{16}");
 
   private final IamService iam;
   private final CredentialIssuer issuer;
@@ -126,9 +129,29 @@ public final class StsOperations {
         iam.directory()
             .accessKey(id)
             .map(found -> found.value().account())
+            .or(() -> accountOfTemporaryKey(id, call))
             .orElseThrow(
                 () -> new IamException(Code.ValidationError, "The access key ID is not known."));
     return new Fields().with("Account", account);
+  }
+
+  /**
+   * The ID of a temporary key is random, and is stored nowhere. So its account is known only if the
+   * key has signed this request, or if the store has no other account.
+   */
+  private Optional<String> accountOfTemporaryKey(String id, StsCall call) {
+    if (!TEMPORARY_ID.matcher(id).matches()) {
+      return Optional.empty();
+    }
+    var own = call.principal().account();
+    if (id.equals(call.caller().accessKeyId())
+        || iam.directory().accounts().known().ids().stream().allMatch(own::equals)) {
+      return Optional.of(own);
+    }
+    throw new IamException(
+        Code.ValidationError,
+        "In a store with several accounts, only its holder can learn the account of a temporary"
+            + " access key: call GetCallerIdentity with it.");
   }
 
   private StsContext context(StsCall call, SessionRequest session, Optional<TrustedRole> role) {

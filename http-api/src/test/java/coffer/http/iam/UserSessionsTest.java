@@ -122,6 +122,17 @@ final class UserSessionsTest {
   }
 
   @Test
+  void accessKeyInfoNamesTheAccountOfATemporaryKey() {
+    var session = cloud.assume(ann, role).keys();
+    assertEquals(
+        ACCOUNT,
+        cloud.sts(session, "GetAccessKeyInfo", "AccessKeyId=" + session.id()).text("Account"));
+    cloud
+        .sts(ann, "GetAccessKeyInfo", "AccessKeyId=AKIAAAAAAAAAAAAAAAAA")
+        .refused("ValidationError", "not known");
+  }
+
+  @Test
   void accessKeyInfoCanBeDenied() {
     var id = "AccessKeyId=" + ann.id();
     var bob = cloud.user(ROOT, "bob", policy(ONLY_FEDERATION));
