@@ -156,6 +156,7 @@ final class ChaosRun {
         findings.addAll(events.get().judge(healing));
       }
       findings.add(replicas());
+      findings.add(Finding.of("nodes stop on SIGTERM", "within 30 s", cluster.hungStops()));
       findings.add(Finding.of("every call ends", options.clients() + " clients", failed));
       return new Verdict(
           new Verdict.Facts(

@@ -53,6 +53,11 @@ public interface ClusterUnderTest extends AutoCloseable {
     return Optional.empty();
   }
 
+  /** Returns a line for each time that a node without a fault did not stop, and was killed. */
+  default List<String> hungStops() {
+    return List.of();
+  }
+
   @Override
   void close();
 

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * A cluster of processes on this machine. A single node is started with {@code coffer serve} only;
@@ -48,6 +49,7 @@ public final class LocalCluster implements ClusterUnderTest {
     }
   }
 
+  private final List<String> hungStops = new CopyOnWriteArrayList<>();
   private final Settings settings;
   private final NodeNetwork network;
   private final NodeDrives drives;
@@ -275,6 +277,22 @@ public final class LocalCluster implements ClusterUnderTest {
       launch(node);
     }
     killAtFlush(flushes);
+  }
+
+  /**
+   * Stops a node that has no fault. If it must be killed, that is one of the {@link #hungStops}.
+   */
+  public void stop(NodeId node) throws InterruptedException {
+    if (!terminate(node)) {
+      hungStops.add(
+          "%s was killed %d s after SIGTERM; its log says what the stop waited for"
+              .formatted(node, STOP_MAX.toSeconds()));
+    }
+  }
+
+  @Override
+  public List<String> hungStops() {
+    return List.copyOf(hungStops);
   }
 
   /** Stops the node with SIGTERM; false if it had to be killed. */

@@ -44,9 +44,7 @@ final class ReplicaCheck {
     cluster.requestStop();
     var comparison = new ReplicaComparison(settings.topology());
     for (var node : settings.topology().nodes()) {
-      if (!cluster.terminate(node)) {
-        System.out.println("rig: " + node + " did not stop on SIGTERM and was killed");
-      }
+      cluster.stop(node);
     }
     var readings = new ArrayList<Callable<NodeId>>();
     for (var node : settings.topology().nodes()) {

@@ -235,14 +235,8 @@ final class FaultProcedures {
     };
   }
 
-  private void stop(NodeId node) throws IOException, InterruptedException {
-    if (!cluster.terminate(node)) {
-      log.accept(node + " did not stop on SIGTERM and was killed");
-    }
-  }
-
   private Ending restart(NodeId node) throws IOException, InterruptedException {
-    stop(node);
+    cluster.stop(node);
     cluster.restart(node);
     return NOTHING;
   }
@@ -251,7 +245,7 @@ final class FaultProcedures {
     var nodes = cluster.nodesByZone().nodes();
     for (var node : nodes) {
       // First, or what the earlier version reports while it stops would count as the new one's.
-      stop(node);
+      cluster.stop(node);
       if (cluster.versions().upgrade(node)) {
         log.accept(node + " is upgraded");
       }
