@@ -54,10 +54,10 @@ public record Adoption(List<Path> drives, String store) {
   }
 
   /**
-   * Checks that all can become drives of the node. Creates missing folders, and changes no
+   * Checks that all folders can become drives of the node. Creates missing folders, and changes no
    * identity.
    *
-   * @throws DriveException for the first that cannot
+   * @throws DriveException for the first folder that cannot become a drive
    */
   public void requireUsable(Path data, String node) {
     var reals = new HashMap<>(Map.of(data, new DriveFolder(data, true).realPath()));
@@ -93,7 +93,7 @@ public record Adoption(List<Path> drives, String store) {
   }
 
   /**
-   * Makes a drive that of another node of its cluster, with its id and its pieces.
+   * Transfers a drive to another node of the same cluster. The drive keeps its id and its pieces.
    *
    * @throws DriveException if it is in use, or cannot be written
    */

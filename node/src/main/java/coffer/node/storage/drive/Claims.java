@@ -13,12 +13,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pieces that are being written or moved, and the drives of the latest that were. It gives each
- * piece one writer and siblings different drives, and spares new blobs a lookup on every drive.
- * Safe for use by several threads; nothing blocks.
+ * The record of the pieces that are being written or moved, and of the drives that recent pieces
+ * went to. It allows each piece one writer at a time, and keeps siblings that are written at the
+ * same time off the same drive. Since it knows all pieces of a new blob, an upload need not ask
+ * every drive for siblings. Safe for use by several threads; nothing blocks.
  */
 final class Claims {
-  /** Siblings arrive within moments of each other; one that comes later is looked up. */
+  /**
+   * The number of recent blobs whose claims are remembered. Siblings usually arrive within moments
+   * of each other. For a piece that arrives after its blob was forgotten, the drives are asked.
+   */
   static final int BLOBS_KEPT = 8192;
 
   private static final long OPEN = Long.MAX_VALUE;
@@ -42,12 +46,12 @@ final class Claims {
       this.openedAt = openedAt;
     }
 
-    /** Whether somebody has asked for the piece to be deleted since. */
+    /** Whether the deletion of the piece was requested after this claim was opened. */
     boolean isDeleted() {
       return deleted;
     }
 
-    /** Whether that was for all pieces of its blob. */
+    /** Whether the deletion of the whole blob was requested after this claim was opened. */
     boolean isBlobDeleted() {
       return blobDeleted;
     }
@@ -62,7 +66,11 @@ final class Claims {
   private final LinkedHashMap<String, Blob> recent = new LinkedHashMap<>();
   private long step;
 
-  /** Blobs whose ids have a later time, in ms since 1970, have no piece here without a claim. */
+  /**
+   * The time, in ms since 1970, after which the claims are complete. If a blob's id is newer, every
+   * piece of it on this node has a claim. An older blob may have pieces that only the drives know
+   * of.
+   */
   private long horizon;
 
   Claims(long horizon) {
@@ -73,7 +81,7 @@ final class Claims {
     horizon = Math.max(horizon, millis);
   }
 
-  /** Empty while the piece has another writer. */
+  /** Claims a piece; returns empty while another writer has a claim on it. */
   synchronized Optional<Claim> open(PieceId piece) {
     var blob = busy.computeIfAbsent(piece.blobId(), this::recall);
     boolean isNew = true;
@@ -102,7 +110,7 @@ final class Claims {
    *
    * @param lookedUp whether the candidates are known to have had no sibling when the claim was
    *     opened
-   * @param surplus siblings that bar no drive
+   * @param surplus siblings that are about to be deleted, and so do not rule out their drives
    */
   synchronized Optional<OpenDrive> take(
       Claim claim, List<OpenDrive> candidates, boolean lookedUp, Set<String> surplus) {
@@ -168,7 +176,8 @@ final class Claims {
   }
 
   /**
-   * Tells those who move or repair pieces that these are being deleted.
+   * Marks the claims on pieces that are being deleted, so that a move or repair in progress can
+   * delete what it writes instead of bringing the piece back.
    *
    * @param wholeBlobs whether the ids stand for all pieces of blobs
    */

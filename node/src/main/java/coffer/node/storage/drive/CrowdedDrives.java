@@ -8,11 +8,15 @@ import java.util.Set;
 
 /**
  * The drives that hold several sibling pieces, so that their loss costs a blob more than one piece.
- * Writes and the passes of the {@link Rebalancer} report them. An entry ends when its pieces have
- * parted, or when a whole pass has not met it again. Safe for use by several threads.
+ * Writes and the passes of the {@link Rebalancer} report them. An entry is removed when its pieces
+ * are on different drives, or when a whole pass has not reported it again. Safe for use by several
+ * threads.
  */
 final class CrowdedDrives {
-  /** Further blobs share one entry, which only a whole pass ends. */
+  /**
+   * The most blobs with an entry of their own. All further blobs share one entry, which is removed
+   * only when a whole pass has not added to it.
+   */
   static final int BLOBS_MAX = 1024;
 
   private static final String FURTHER_BLOBS = "";

@@ -4,11 +4,15 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * When a drive last lost a piece. Pieces that no drive can take may still go, as the repair
- * converts their blobs to a narrower code. Pure.
+ * The progress of a drain: how many pieces are left, and when that number last fell. A drain is not
+ * stuck just because no drive can take its pieces, since the repair may convert their blobs to a
+ * narrower code and then delete them. Pure.
  */
 record DrainProgress(long pieces, Instant movedAt) {
-  /** Above the time for which the repair keeps the pieces that it has converted. */
+  /**
+   * The time without progress after which a drain counts as stalled. It is longer than the repair
+   * waits before it deletes the old pieces of a converted blob.
+   */
   static final Duration PATIENCE = Duration.ofMinutes(5);
 
   static final DrainProgress NONE = new DrainProgress(0, Instant.MIN);

@@ -19,19 +19,80 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The state of one drive. No method blocks; its {@link DriveWatch} looks at the drive itself. */
+/**
+ * The state of one drive. No method blocks: its {@link DriveWatch} examines the drive itself, and
+ * reports here.
+ *
+ * <p>A drive has a role, which the operator chooses and {@link KnownDrives} saves, and a store,
+ * which is open or closed depending on the drive's health. A fault does not change the role.
+ *
+ * <h2>Roles</h2>
+ *
+ * <p>A new drive begins as {@code FILLING}, and the data folder as {@code ACTIVE}.
+ *
+ * <ul>
+ *   <li>{@code FILLING} to {@code ACTIVE}: a pass of the {@link Rebalancer} ends with no failed
+ *       move to retry.
+ *   <li>{@code FILLING} or {@code ACTIVE} to {@code DRAINING}: the operator drains it.
+ *   <li>{@code DRAINING} to {@code FILLING}: the operator adds it again.
+ *   <li>{@code DRAINING} to {@code DRAINED}: a pass finds no piece, writer or mirror left on it.
+ *       Its watch then closes the store.
+ * </ul>
+ *
+ * <p>{@code DRAINED} is final for this object. Adding a drained drive again, or replacing any
+ * drive, creates a new object.
+ *
+ * <h2>States of the store</h2>
+ *
+ * <ul>
+ *   <li><b>Closed:</b> {@link #open} and {@link #readable} are both null. Every drive begins so.
+ *   <li><b>In service:</b> both return the store.
+ *   <li><b>Reads only:</b> only {@link #readable} returns it. The drive has a fault and is out of
+ *       service, but reads can still use its pieces.
+ * </ul>
+ *
+ * <p>These methods change the state:
+ *
+ * <ul>
+ *   <li>{@link #serve}: from closed to in service, or to reads only if the drive takes no writes.
+ *       The watch does this again by itself after a fault, once the folder has the right identity.
+ *   <li>{@link #setWriteFault}: between in service and reads only, as writes fail and work again.
+ *   <li>{@link #takeOut}: from any state to closed, with a fault. The folder is missing, empty or
+ *       foreign, the drive hangs, or its calls keep failing. Calls in progress fail. This happens
+ *       only if {@link DriveSet#isSeveral} is true.
+ *   <li>{@link #close}: from any state to closed, without a new fault. The drive is drained or
+ *       stopped, or was opened while it took no writes and must be opened again with an exclusive
+ *       lock.
+ * </ul>
+ *
+ * <h2>The state in the status</h2>
+ *
+ * <p>{@link #state} is the first of these that applies: {@code DRAINED}, the state of the fault,
+ * {@code DRAINING}, {@code FULL}, {@code SERVING}. So a drive whose store has yet to be opened can
+ * be {@code SERVING}, and only {@link #open} tells whether it can be used.
+ */
 final class Drive implements DriveChoice.Seat {
   private static final Logger LOG = LoggerFactory.getLogger(Drive.class);
 
-  /** So many different pieces with I/O errors within a minute are more than a bad sector. */
+  /**
+   * The number of different pieces whose calls must fail within a minute to take the drive out of
+   * service. Fewer failures may come from one bad sector.
+   */
   static final int FAILED_PIECES_MAX = 8;
 
   private static final Duration FAILURES_KEPT = Duration.ofMinutes(1);
 
-  /** The faults that a look at the folder does not show, so that they may recur at once. */
+  /**
+   * The faults that an inspection of the folder does not show. A drive with one of these could be
+   * reopened and fail again at once, so its watch pauses first.
+   */
   private static final Set<State> UNSOUND = Set.of(State.READ_ONLY, State.HUNG, State.FAILING);
 
-  /** Some file systems report another size with every write. */
+  /**
+   * The remembered size of a drive changes only if it is off by more than one part in this many.
+   * Some file systems report another size after every write, and the size decides where pieces
+   * belong.
+   */
   private static final int SIZE_PARTS = 10;
 
   /** The last measurement. */
@@ -83,7 +144,7 @@ final class Drive implements DriveChoice.Seat {
     return folder.isData() ? DriveStatus.DATA_FOLDER : known.path().toString();
   }
 
-  /** Null while it is out of service. */
+  /** Returns the drive's store, or null while the drive is out of service. */
   @Nullable OpenDrive open() {
     return open;
   }
@@ -103,13 +164,16 @@ final class Drive implements DriveChoice.Seat {
     return condition.state();
   }
 
-  /** Whether answers may lack its pieces. */
+  /** Whether lookups may omit this drive's pieces, because it has a fault or has just stalled. */
   boolean isAbsent() {
     var serving = open;
     return serving == null ? state().isFault() : serving.wasStalled();
   }
 
-  /** Whether it is out of service, and may hold pieces that were written before that time. */
+  /**
+   * Whether the drive has a fault that began after the given time, so that a piece written at that
+   * time may be on it.
+   */
   boolean isAwaySince(Instant time) {
     var now = condition;
     return now.state().isFault() && now.since().isAfter(time);
@@ -180,7 +244,8 @@ final class Drive implements DriveChoice.Seat {
   }
 
   /**
-   * Begins or ends a time in which it serves only reads, unless that store was closed meanwhile.
+   * Restricts the drive to reads, or puts it back in service if there is no write fault. Does
+   * nothing if the given store has been closed meanwhile.
    */
   void setWriteFault(OpenDrive store, Optional<Finding> writeFault) {
     update(
@@ -196,7 +261,10 @@ final class Drive implements DriveChoice.Seat {
     open = writeFault.isEmpty() ? store : null;
   }
 
-  /** Takes it out of service, or gives another reason why it is out. Its calls fail. */
+  /**
+   * Takes the drive out of service and fails its calls in progress. If it is out already, only the
+   * state and the reason change.
+   */
   void takeOut(State state, String reason) {
     end(Finding.fault(state, reason));
   }
@@ -224,7 +292,8 @@ final class Drive implements DriveChoice.Seat {
   }
 
   /**
-   * Counts an I/O error. Unreadable sectors alone never take a drive out: the rest is still needed.
+   * Counts an I/O error. Unreadable sectors alone never take a drive out of service, because its
+   * other pieces are still needed.
    */
   void countError() {
     errors.incrementAndGet();
@@ -274,7 +343,8 @@ final class Drive implements DriveChoice.Seat {
       set.changed(before.state().inService() != after.state().inService());
     }
     if (readsChanged && before.state().isFault() && after.state().isFault()) {
-      // It stays out of service, but the count of the readable blobs is out of date.
+      // The drive stays out of service, but its pieces have become readable or unreadable, so the
+      // blobs must be counted again.
       set.changed(true);
     }
   }

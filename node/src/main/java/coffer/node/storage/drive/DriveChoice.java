@@ -11,18 +11,24 @@ import java.util.stream.Stream;
  * Which drive of a node should have a piece, by weighted rendezvous hashing. Pure. Nothing depends
  * on it but speed and balance: a piece that is not at its home is found on any other drive.
  *
- * @param seats the drives that are not leaving, also those that are away or full, so that a fault
- *     changes no home
- * @param standalone whether all siblings are on this node. Then each leaves out the homes of those
- *     with lower numbers, and all can be at home
+ * @param seats the drives that are not leaving. Those that are absent or full are included, so that
+ *     a fault does not change the home of any piece
+ * @param standalone whether all siblings are on this node. If so, a piece skips the homes of its
+ *     siblings with lower numbers, so that each sibling has a different home
  */
 public record DriveChoice<T extends DriveChoice.Seat>(List<T> seats, boolean standalone) {
   private static final long GOLDEN = 0x9e3779b97f4a7c15L;
 
-  /** A drive with less free space gets pieces last, and begins to shed them. */
+  /**
+   * The fraction of free space below which a drive is the last choice for new pieces, and begins to
+   * move pieces to other drives.
+   */
   private static final double TIGHT = 0.05;
 
-  /** It sheds until it has this much, to drives that have {@link #ROOMY}. */
+  /**
+   * The fraction of free space at which a drive stops moving pieces away. They go only to drives
+   * with at least {@link #ROOMY} free.
+   */
   private static final double RELIEVED = 0.10;
 
   private static final double ROOMY = 0.15;
@@ -46,7 +52,7 @@ public record DriveChoice<T extends DriveChoice.Seat>(List<T> seats, boolean sta
 
   /** Why a piece might move. */
   public enum Urge {
-    /** Only to a new drive that is its home. */
+    /** Nothing urges a move. The piece moves only if its home is a new drive. */
     NONE,
     /** Its drive {@link #sheds}. */
     SHED,
@@ -54,7 +60,10 @@ public record DriveChoice<T extends DriveChoice.Seat>(List<T> seats, boolean sta
     LEAVE
   }
 
-  /** The first of {@link #order}; there must be a seat. */
+  /**
+   * Returns the drive that should have the piece, which is the first of {@link #order}. There must
+   * be at least one seat.
+   */
   public T home(PieceId piece) {
     var homes = homes(piece, piece.number() + 1);
     return homes.size() > piece.number() ? homes.getLast() : order(piece).getFirst();
@@ -78,7 +87,10 @@ public record DriveChoice<T extends DriveChoice.Seat>(List<T> seats, boolean sta
     return order;
   }
 
-  /** The drives for a new piece, the best first. It takes the first without a sibling. */
+  /**
+   * The drives for a new piece, the best first. The caller takes the first that has no sibling of
+   * the piece.
+   */
   public List<T> targets(PieceId piece) {
     var roomy = new ArrayList<T>();
     var tight = new ArrayList<T>();
@@ -108,7 +120,8 @@ public record DriveChoice<T extends DriveChoice.Seat>(List<T> seats, boolean sta
   /**
    * Whether a drive should give pieces to others for lack of room.
    *
-   * @param begun whether it did when last asked
+   * @param begun whether the drive was already giving pieces away, in which case it goes on until
+   *     it has more room
    */
   public boolean sheds(T seat, boolean begun) {
     return !has(seat, begun ? RELIEVED : TIGHT)
@@ -149,7 +162,11 @@ public record DriveChoice<T extends DriveChoice.Seat>(List<T> seats, boolean sta
     return mix(mix(mix(high) + low) + number * GOLDEN);
   }
 
-  /** Exponentially distributed with the size as its rate, so the least wins by that weight. */
+  /**
+   * Returns a pseudo-random distance between a piece and a drive. It is exponentially distributed
+   * with the drive's size as the rate, so a drive's chance to be the nearest is proportional to its
+   * size.
+   */
   private static double distance(long hash, Seat seat) {
     double uniform = ((mix(hash + seat.seed() * GOLDEN) >>> 11) + 1) * 0x1p-53;
     return -Math.log(uniform) / Math.max(1, seat.totalBytes());

@@ -105,7 +105,8 @@ final class DriveCommands {
   }
 
   /**
-   * Puts what is at the path in the place of a drive that is out: a new one, or that one itself.
+   * Replaces a drive that is out of service by the folder at the path. That folder may be a new
+   * drive, or the old drive itself.
    */
   private Drive succeed(Drive old, Path path) {
     var id = idFor(path, look(path, Optional.of(old)), Optional.of(old));
@@ -116,7 +117,8 @@ final class DriveCommands {
       list.open(List.of(drive));
       commit(drive, swapped(old, drive), Optional.of(old.known()));
     } catch (DriveException refused) {
-      // A watch cannot start twice.
+      // The old drive's watch has been stopped and cannot start again, so a new object takes the
+      // old drive's place in the list.
       var again = new Drive(old.known(), old.folder.isData(), set);
       again.takeOut(old.state().isFault() ? old.state() : State.MISSING, old.status().reason());
       again.watch.start(false);
@@ -158,7 +160,10 @@ final class DriveCommands {
     list.stop(drive);
   }
 
-  /** Looks at a folder that must be apart from all drives but the one that it succeeds. */
+  /**
+   * Inspects a folder, and refuses it if it is, contains or lies inside another drive. The drive
+   * that it replaces is exempt.
+   */
   private Finding look(Path path, Optional<Drive> old) {
     var others = set.all().stream().filter(drive -> !old.equals(Optional.of(drive))).toList();
     var folders = new ArrayList<DriveFolder>();
@@ -169,7 +174,8 @@ final class DriveCommands {
     for (var other : others) {
       var otherPath = other.folder.path();
       if (otherPath.equals(path) && other.state().isFault() && found.finding().id().isPresent()) {
-        // The drive there is known by its identity, and the other is not there.
+        // The list has this path for a drive that is out of service. The folder has an identity of
+        // this node, which decides what drive it is.
         continue;
       }
       if (otherPath.equals(path)) {
@@ -210,7 +216,10 @@ final class DriveCommands {
     return set.all().stream().filter(drive -> drive.known().id().equals(id)).findAny();
   }
 
-  /** Of two that have changed places, the one that is there. */
+  /**
+   * Finds the drive at a path. After drives have swapped mount points the list may have two with
+   * that path, and then the one in service is returned.
+   */
   private Optional<Drive> at(Path path) {
     return set.all().stream()
         .filter(drive -> drive.folder.path().equals(path))

@@ -24,7 +24,10 @@ record DriveFolder(Path path, boolean isData) {
   static final String PARTIAL = "drive.partial";
   private static final String LOCK = "lock";
 
-  /** What a new file system has, what mirrors keep, and what an adoption that crashed leaves. */
+  /**
+   * The files that a folder may contain and still count as empty: those of a new file system, those
+   * of mirrors, and those that a crash during an adoption leaves behind.
+   */
   private static final Set<String> NO_CONTENT =
       Set.of(
           "lost+found", "mirror", "roster", "roster.lock", "fork", "fork.partial", LOCK, PARTIAL);
@@ -116,7 +119,7 @@ record DriveFolder(Path path, boolean isData) {
     }
     var link = path.resolve(".chunks-" + id);
     if (!Files.isSymbolicLink(link)) {
-      // A copy of the drive may have an empty folder for it.
+      // A tool that copied the drive may have turned the link into an empty folder.
       Files.deleteIfExists(link);
       Files.createSymbolicLink(link, path.relativize(chunks()));
     }

@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** What the node knows of a drive beyond its identity, which copies and snapshots share. */
+/**
+ * The checks of a drive that go beyond its identity. A copy or snapshot of a drive has the same
+ * identity as the original, so that alone does not show whether a folder is safe to use.
+ */
 public interface DriveGuard {
   /** Objects to nothing. */
   DriveGuard NONE = new DriveGuard() {};

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.Properties;
 
 /**
- * Whose a drive is: the file {@code drive}, with {@code version}, {@code store}, {@code node} and
- * {@code drive} as {@link CheckedProperties}.
+ * The record of which store and node a drive belongs to: the file {@code drive}, with {@code
+ * version}, {@code store}, {@code node} and {@code drive} as {@link CheckedProperties}.
  *
  * @param id 8 hex digits, unique within the node
  */

@@ -34,7 +34,9 @@ final class DriveList {
   private final DriveSetup setup;
   private final List<KnownDrive> forgotten = new ArrayList<>();
 
-  /** What must hold before the only drive's store is opened; empty once it is. */
+  /**
+   * The check to run before the store of the only drive is opened; empty once that store is open.
+   */
   private volatile Optional<Runnable> unopened = Optional.empty();
 
   private volatile @Nullable Disk first;
@@ -45,12 +47,42 @@ final class DriveList {
   }
 
   /**
+   * Finds the node's drives, opens them, and adopts the new folders in its settings. It runs once,
+   * and goes through these states in order:
+   *
+   * <ol>
+   *   <li><b>Reading</b> the saved list. A node that never had a second drive has none. A list that
+   *       cannot be read fails the start.
+   *   <li><b>Recognizing</b> the configured and the remembered folders. All are inspected at once,
+   *       and one that does not answer in time counts as hung. {@link Recognition} matches them to
+   *       the known drives by identity, and fails the start if a configured folder cannot be a
+   *       drive. Nothing has been written so far.
+   *   <li><b>Opening</b> the known drives, in one of two modes:
+   *       <ul>
+   *         <li><b>Several,</b> if the node knows a further drive, runs from a mirror, or has a
+   *             saved list and no usable store in its data folder. Each drive's watch opens its
+   *             store. A drive that fails or hangs is taken out of service, and the start goes on.
+   *         <li><b>Single</b> otherwise. The store of the data folder is opened or created, and a
+   *             failure fails the start, except that a cluster node sets a damaged store aside. If
+   *             the opening is deferred and no folder is to be adopted, it is left to the first
+   *             use.
+   *       </ul>
+   *   <li><b>Adopting</b> the new folders, which get an identity and a store, and the role {@code
+   *       FILLING}. If one does not enter service, all are closed and the start fails.
+   *   <li><b>Saving</b> the list, if it has changed and the node has ever had a second drive. A
+   *       failure fails the start only if a folder was adopted.
+   * </ol>
+   *
+   * <p>A node goes from single to several when it adopts its second drive, here or by a later
+   * command. It does not go back before it stops.
+   *
    * @param deferred whether the store of a node with one drive is opened only by {@link #openData}
    * @param check runs before the store of a node that knows no further drive is opened
    */
   synchronized void start(boolean deferred, Runnable check) {
     var stored = read();
-    // A drive whose path the data folder has taken is expected where that was.
+    // If the data folder is now at the path of a further drive, the two have probably swapped mount
+    // points, so that drive is looked for at the data folder's former path.
     var remembered =
         stored.stream()
             .skip(1)
@@ -90,7 +122,8 @@ final class DriveList {
     }
     set.set(drives);
     set.expect(drives.size() + found.adopted().size());
-    // A node that is back at one drive must not make a new store in an empty mount point either.
+    // A node that once had several drives must not create a new store in an empty mount point, even
+    // if only the data folder is left. So it starts as one with several drives.
     boolean lacksData =
         !stored.isEmpty()
             && data.filter(folder -> folder.finding().state() != State.SERVING).isPresent();
@@ -146,9 +179,11 @@ final class DriveList {
   }
 
   /**
-   * Waits as long as one drive after another opens: many may share a slow disk or few cores.
+   * Waits until each drive has been tried. The timeout starts again whenever one has, because many
+   * drives may share a slow disk or few cores, and would otherwise be taken for hung.
    *
-   * @param trialWrite how long to wait for drives that have not done even that, while others serve
+   * @param trialWrite how long to wait if another drive is in service and none of the remaining
+   *     ones has completed its trial write
    */
   private void awaitTried(List<Drive> drives, Duration trialWrite) {
     var waiting = new ArrayList<>(drives.stream().map(drive -> drive.watch).toList());
@@ -180,7 +215,11 @@ final class DriveList {
     }
   }
 
-  /** A node on a full disk must still start; but no drive may get pieces and be unknown later. */
+  /**
+   * Saves the list, and tolerates a failure unless the save is required. A node with a full disk
+   * must still start. But a newly adopted drive must be saved, or it could get pieces that a later
+   * start does not look for.
+   */
   private void saveAtStart(boolean required) {
     try {
       save(list());
@@ -192,7 +231,7 @@ final class DriveList {
     }
   }
 
-  /** The disk that the node has had as its only one, if so. */
+  /** Returns the data folder's disk if it was opened as the node's only drive, otherwise null. */
   @Nullable Disk first() {
     return first;
   }

@@ -44,12 +44,17 @@ final class DriveSet {
   final List<Consumer<String>> correctionListeners = new CopyOnWriteArrayList<>();
   final List<Consumer<String>> damageListeners = new CopyOnWriteArrayList<>();
 
-  /** Set when a piece may be on two drives, or beside a sibling; as after any crash. */
+  /**
+   * Whether a piece may be on two drives or share a drive with a sibling, so that the {@link
+   * Rebalancer} must make a pass. It starts as true, because a crash may have interrupted a move.
+   */
   final AtomicBoolean untidy = new AtomicBoolean(true);
 
   /**
-   * Blobs whose siblings may be able to part now: they have just lost a piece, or a move of theirs
-   * has failed. A pass finds any more.
+   * The blobs that the {@link Rebalancer} examines before its next pass, because siblings that
+   * share a drive may be separable now. Either a piece was just deleted, which frees a drive, or a
+   * move has failed and is to be retried. Blobs that do not fit into the queue are left to the
+   * pass.
    */
   final BlockingQueue<String> urgent = new ArrayBlockingQueue<>(URGENT_MAX);
 
@@ -113,7 +118,10 @@ final class DriveSet {
             setup.standalone());
   }
 
-  /** Whether drives are taken out of service; from the second drive until the node stops. */
+  /**
+   * Whether the node runs as one with several drives, so that writes take claims and faulty drives
+   * are taken out of service. Once true, this stays true until the node stops.
+   */
   boolean isSeveral() {
     return several;
   }
@@ -129,7 +137,8 @@ final class DriveSet {
 
   synchronized void becomeSeveral() {
     if (!several && !closed) {
-      // The writes so far took no claims.
+      // Writes to a single drive take no claims, so the drives must be asked for the siblings of
+      // all blobs from before now.
       claims.forgetUntil(setup.clock().millis());
       several = true;
       clock.wakeIn(timeouts.tick());
@@ -207,7 +216,7 @@ final class DriveSet {
             });
   }
 
-  /** As the other, without the drives that do not answer. */
+  /** Asks all drives in service at once, and leaves out those that are closed or do not answer. */
   <T extends @Nullable Object> CompletableFuture<Map<OpenDrive, T>> askAll(
       Function<OpenDrive, CompletableFuture<T>> question) {
     return askAll(question, failure -> OpenDrive.is(Kind.CLOSED, failure));
@@ -239,14 +248,20 @@ final class DriveSet {
     return answer.isDone();
   }
 
-  /** So that a closed store never passes for an empty one. */
+  /**
+   * Fails if the drives are closed. Otherwise a caller could take an answer from no drives to mean
+   * that the node has no pieces.
+   */
   void requireOpen() {
     if (closed) {
       throw new ChunkStoreException(Kind.CLOSED, "the drives are closed");
     }
   }
 
-  /** Closes all stores. Blocks; with several drives, only for those that answer. */
+  /**
+   * Closes all stores. Blocks until they are closed. With several drives the wait is limited, and
+   * drives that are hung or slow are not waited for.
+   */
   void close() {
     synchronized (this) {
       closed = true;

@@ -9,9 +9,9 @@ import java.time.Duration;
  *
  * @param look between two looks at a drive's identity and free space
  * @param probe between two trial writes
- * @param stall without an answer, after which lookups go on without the drive
+ * @param stall the time without an answer after which lookups go on without the drive
  * @param answer how long a start, a command, a mirror or a roster waits for a drive
- * @param hung without an answer, after which it is taken out of service
+ * @param hung the time without an answer after which the drive is taken out of service
  * @param home the same for the folder that the node runs from, whose loss costs a restart
  */
 public record DriveTimeouts(
@@ -27,7 +27,7 @@ public record DriveTimeouts(
           Duration.ofMillis(Long.getLong("coffer.drive.hung.ms", 30_000)),
           Duration.ofMillis(Long.getLong("coffer.home.hung.ms", 30_000)));
 
-  /** For the search for rosters, before which a drive may have to spin up. */
+  /** Returns how long the search for rosters waits for a drive, which may have to spin up first. */
   public Duration spinUp() {
     return answer.multipliedBy(3);
   }

@@ -22,14 +22,18 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The worker that looks after one drive: it opens the store, checks identity, space and writes,
- * takes the drive out of service, and puts it back. Whatever hangs with the drive hangs here. While
- * a node has one drive, it only measures, and reports the store's own faults.
+ * takes the drive out of service, and puts it back. Its checks may block for ever if the drive
+ * hangs, so each drive has its own worker. While a node has one drive, it only measures, and
+ * reports the store's own faults.
  */
 final class DriveWatch {
   private static final Logger LOG = LoggerFactory.getLogger(DriveWatch.class);
   private static final long IDLE = -1;
 
-  /** A drive that has served so long is forgiven its earlier faults. */
+  /**
+   * The time in service after which a drive's earlier faults no longer lengthen the pause before it
+   * is reopened.
+   */
   private static final Duration PROBATION = Duration.ofMinutes(5);
 
   /** Completes when the drive has been tried once. */
@@ -92,7 +96,7 @@ final class DriveWatch {
     wake();
   }
 
-  /** Has the drive probed as often as one in use, for the next minutes. */
+  /** Counts the drive as in use, so that it gets frequent trial writes for the next minutes. */
   void countAsUsed() {
     probes.used(set.time());
   }
@@ -128,7 +132,8 @@ final class DriveWatch {
     stopped = true;
     drive.close();
     wake();
-    // The thread may be opening the store just now.
+    // The worker may be opening the store just now, so wait for its last run, which closes that
+    // store too.
     return worker.isEmpty() ? closed : finished.thenCompose(_ -> closed);
   }
 
@@ -211,7 +216,10 @@ final class DriveWatch {
     }
   }
 
-  /** A drained data folder still has the index, whose own watch notices a failure. */
+  /**
+   * Measures the free space of a drained data folder, which still holds the index. A failure is
+   * only logged, because the index has its own watch.
+   */
   private void measureForIndex() {
     try {
       if (drive.folder.isData()) {
@@ -229,7 +237,8 @@ final class DriveWatch {
       drive.takeOut(State.FOREIGN, "its folder has drive " + found.id().get() + " of this node");
       return false;
     }
-    // In a cluster the start has checked the data folder, and refills its store.
+    // A cluster node's data folder gets its identity whatever was found: the start has checked that
+    // folder already, and the other nodes can refill its store.
     if (mayBeNew && (found.isAdoptable() || drive.folder.isData() && !set.setup.standalone())) {
       set.setup.guard().adopt(drive.folder.path());
       drive.folder.stamp(set.identity(id));
@@ -244,7 +253,10 @@ final class DriveWatch {
     return found.state() == State.SERVING;
   }
 
-  /** The open files would be those of the folder that was there before. */
+  /**
+   * Fails if another folder has taken the place of the store's, as when a copy or snapshot is
+   * mounted there. The store would otherwise go on using the open files of the old folder.
+   */
   private void requireSame(Path store) throws IOException {
     var now = Files.readAttributes(store, BasicFileAttributes.class).fileKey();
     if (inode != null && !inode.equals(now)) {
@@ -253,7 +265,10 @@ final class DriveWatch {
     inode = now;
   }
 
-  /** A file system that has become read-only shows without a write. */
+  /**
+   * Counts the drive as in use if its content has changed or its folder is no longer writable. An
+   * idle drive that has become read-only is so noticed without waiting for its hourly trial write.
+   */
   private void noteUse(Path store) {
     long stored = drive.status().storedBytes();
     if (stored != storedBytes || !Files.isWritable(store)) {
@@ -301,7 +316,7 @@ final class DriveWatch {
       requireSame(store);
       measure(opened, store);
     } finally {
-      // Recovery may have taken long.
+      // Opening the store may have included a long recovery, which must not count as a hang.
       lookingSince = set.time();
       servedAt = set.time();
       reportedChanges = opened.disk.changes();

@@ -347,7 +347,7 @@ public final class Drives implements LocalBlobs, AutoCloseable {
 
   @Override
   public boolean isOpen(String blobId) {
-    // A writer from the time of one drive has no claim.
+    // A write that began while the node had one drive has no claim, so that disk is asked too.
     var data = list.first();
     return data != null && data.isOpen(blobId) || set.claims.isOpen(BlobId.parse(blobId).hex());
   }
@@ -358,7 +358,10 @@ public final class Drives implements LocalBlobs, AutoCloseable {
     return data != null && data.mayBeNew(blobId) || writes.mayBeNew(blobId);
   }
 
-  /** With several drives, one must have the room, and the index some for the object's rows. */
+  /**
+   * Fails unless there is room for the bytes. With several drives, one drive must have room for all
+   * of them, and the disk of the index must have room for the object's rows.
+   */
   @Override
   public void requireRoom(long bytes) {
     var disk = only();
@@ -369,7 +372,11 @@ public final class Drives implements LocalBlobs, AutoCloseable {
     }
   }
 
-  /** A node without any drive in service is not full. */
+  /**
+   * Whether a drive has room for the bytes, and the index for their rows. If no drive takes pieces
+   * and none is full, only the index counts: the drives are away, and that must not be reported as
+   * a lack of room.
+   */
   private boolean hasRoom(long bytes) {
     boolean anyFull = false;
     for (var drive : set.all()) {

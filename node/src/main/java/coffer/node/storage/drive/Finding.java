@@ -15,7 +15,10 @@ record Finding(State state, String reason, Optional<String> id) {
     return new Finding(state, reason, Optional.empty());
   }
 
-  /** Whether a drive may be made of it, or it is one of this node's already. */
+  /**
+   * Whether the folder may become a drive: it is missing or empty, or is a drive of this node
+   * already.
+   */
   boolean isAdoptable() {
     return state == State.MISSING || state == State.EMPTY || state == State.SERVING;
   }

@@ -5,7 +5,8 @@ import java.nio.file.Path;
 /**
  * What a node remembers of a drive.
  *
- * @param seed what draws pieces to it: its id, or that of the drive that it has replaced
+ * @param seed the input of the hash that assigns pieces to the drive. It is the drive's id, or the
+ *     seed of the drive that it has replaced, so that the same pieces belong on it
  * @param totalBytes the size of its file system, which is its weight
  */
 record KnownDrive(String id, String seed, Role role, long totalBytes, Path path) {

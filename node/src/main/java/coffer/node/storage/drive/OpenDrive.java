@@ -33,13 +33,21 @@ import org.slf4j.LoggerFactory;
 final class OpenDrive {
   private static final Logger LOG = LoggerFactory.getLogger(OpenDrive.class);
 
-  /** A drive that answers other calls is hung only once one has waited so many times as long. */
+  /**
+   * The factor by which the timeout for a hang grows while the drive answers other calls. Such a
+   * drive is probably only busy.
+   */
   private static final int BUSY_PATIENCE = 4;
 
-  /** So many calls that have waited half of the time of a stall are a backlog. */
+  /**
+   * The number of calls that count as a backlog once each has waited for half of the stall timeout.
+   */
   private static final int BACKLOG_CALLS = 4;
 
-  /** Number of prompt drives that let uploads do without a slow one: two copies are a quorum. */
+  /**
+   * The number of drives that must answer promptly before uploads leave out a slow one. Two are
+   * enough, because two copies are a quorum.
+   */
   private static final int PROMPT_MIN = 2;
 
   private static final int QUESTIONS_MAX = 4;
@@ -47,11 +55,14 @@ final class OpenDrive {
 
   /** How a call waits. The catalogue may take minutes for an audit, which is no sign of a hang. */
   enum Manner {
-    /** Until the drive is out of service. */
+    /** The call waits until the drive is taken out of service. */
     WORK(true, true),
-    /** As WORK, for a client; not for long while the drive {@link #lags}. */
+    /**
+     * As WORK, for a client's request. While the drive {@link #lags}, the call fails after the
+     * stall timeout.
+     */
     REQUEST(true, true),
-    /** Until the drive stalls. */
+    /** The call fails as soon as the drive stalls. */
     TRY(true, false),
     /** As TRY, for the catalogue. */
     LOOKUP(false, false),
@@ -156,7 +167,8 @@ final class OpenDrive {
     var done = CompletableFuture.<Void>completedFuture(null);
     for (int from = 0; from < ids.size(); from += PART) {
       var part = ids.subList(from, Math.min(ids.size(), from + PART));
-      // One bad sector fails many a list, so all lists count as one piece.
+      // One bad sector can fail many calls for lists of pieces. They all count as failures of one
+      // piece, so that they do not take the drive out of service.
       var piece = ids.size() == 1 ? ids.getFirst() : "";
       done =
           done.thenCompose(_ -> call(manner, piece, local -> work.apply(local, part)))
@@ -217,8 +229,8 @@ final class OpenDrive {
 
   /**
    * Whether it has a backlog while other drives answer at once. Clients' requests then leave it
-   * out: their chunks would fill the memory, and the connections that the other drives need. Under
-   * a load that slows all drives, none lags.
+   * out, because the chunks that wait for it would use up the memory and the connections that the
+   * other drives need. Under a load that slows all drives, none lags.
    */
   boolean lags() {
     return lagging;

@@ -53,7 +53,7 @@ final class PieceMoves {
     return moved.get();
   }
 
-  /** Whether something has failed that another pass may do. */
+  /** Whether a move or deletion has failed in a way that another pass may overcome. */
   boolean hasFailed() {
     return failed.get();
   }
@@ -162,7 +162,8 @@ final class PieceMoves {
           piece instanceof PieceId.Shard
               ? writer.finish(DriveSet.await(from.call(Manner.WORK, id, on -> on.sums(id))))
               : writer.finish();
-      // Not to be interrupted: the source may be gone already, so the target must not be abandoned.
+      // This wait must not be interrupted. Finishing deletes the source, so abandoning the target
+      // afterwards could delete the only remaining piece.
       finish.toCompletableFuture().join();
       finished = true;
       places.put(piece, to);
@@ -190,7 +191,8 @@ final class PieceMoves {
       try {
         bytes = DriveSet.await(from.call(Manner.WORK, id, on -> on.readVerified(id, chunk)));
       } catch (ChunkStoreException unread) {
-        // A bad sector is no better in the next pass.
+        // An I/O error is reported as damage, so that the repair rebuilds the piece. Another pass
+        // would only meet the same bad sector.
         boolean lasting = unread.kind() == Kind.FAILED && Hardware.fault(unread).isPresent();
         throw lasting ? new ChunkStoreException(Kind.DAMAGED, Reason.of(unread)) : unread;
       }
@@ -227,7 +229,8 @@ final class PieceMoves {
         DriveSet.await(set.searches.afterThose());
         for (var other : spread.holders().keySet()) {
           if (!other.equals(kept.get()) && kept.get().equals(kept.get().drive.open())) {
-            // The claim must outlast the deletion, so this wait is not to be interrupted.
+            // This wait must not be interrupted. If the claim ended first, a new writer could store
+            // the piece on that drive, and the deletion would remove it.
             other.call(Manner.WORK, id, on -> on.delete(List.of(id))).join();
           }
         }

@@ -27,17 +27,23 @@ import org.jspecify.annotations.Nullable;
 final class PieceReads {
   private static final int REMEMBERED = 8192;
 
-  /** The time in an id is by another node's clock. */
+  /** The allowance for the time in a blob's id, which may come from the clock of another node. */
   private static final Duration SKEW = Duration.ofMinutes(1);
 
-  /** The order in which failures are worth reporting. */
+  /**
+   * The kinds of failure that a failed read reports in preference to others, the most informative
+   * first.
+   */
   private static final List<Kind> TELLING = List.of(Kind.DAMAGED, Kind.FAILED, Kind.BUSY);
 
   private record Found(String piece, Drive drive) {}
 
   private final DriveSet set;
 
-  /** Pieces that were not at their homes, by hash: their next chunks are read soon. */
+  /**
+   * A cache of the drives on which pieces were found away from their homes, indexed by the hash of
+   * the id. It saves a search of all drives for each further chunk.
+   */
   private final AtomicReferenceArray<@Nullable Found> astray =
       new AtomicReferenceArray<>(REMEMBERED);
 
@@ -45,7 +51,7 @@ final class PieceReads {
     this.set = set;
   }
 
-  /** Null if that drive cannot be read. */
+  /** Returns the drive that most likely has the piece, or null if that drive cannot be read. */
   @Nullable OpenDrive likeliest(BlobId piece) {
     var id = piece.hex();
     var found = astray.get(slot(id));
@@ -119,13 +125,19 @@ final class PieceReads {
                     .toList());
   }
 
-  /** A copy that outlasts the call; throws for a malformed id at once, as a single disk does. */
+  /**
+   * Validates the ids, and copies the list for use after the call has returned. A malformed id
+   * throws at once, as it does with a single disk.
+   */
   static List<String> checked(List<String> ids) {
     ids.forEach(BlobId::parse);
     return List.copyOf(ids);
   }
 
-  /** One read, in three rounds at most. */
+  /**
+   * One read. It asks the likeliest drive, then all others, and last waits for the drives that had
+   * stalled.
+   */
   private final class Search<T> {
     private final BlobId piece;
     private final String id;
@@ -142,7 +154,10 @@ final class PieceReads {
       id = piece.hex();
     }
 
-    /** Completes the result with the first answer; goes on if all fail. */
+    /**
+     * Asks the drives at once, and completes the result with the first success. If all fail, it
+     * runs the next step.
+     */
     void ask(List<OpenDrive> drives, Manner manner, Runnable otherwise) {
       if (drives.isEmpty()) {
         otherwise.run();
@@ -157,7 +172,8 @@ final class PieceReads {
                 .whenComplete(
                     (value, failure) -> {
                       if (failure != null) {
-                        // A drive that is out of service may fail reads of sound pieces.
+                        // A drive that is out of service may fail to read a sound piece, so its
+                        // failure counts as absence and not as damage.
                         boolean isAway =
                             drive.drive.open() == null && !OpenDrive.is(Kind.MISSING, failure);
                         failures.put(drive, isAway ? drive.away() : failure);

@@ -11,7 +11,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The writer of a piece whose drive may not be chosen yet. Calls wait for that, in order. */
+/**
+ * The writer of a piece whose drive may not be chosen yet. Calls wait until the drive is chosen,
+ * and then reach it in order.
+ */
 final class PieceWriter implements BlobWriter {
 
   /**

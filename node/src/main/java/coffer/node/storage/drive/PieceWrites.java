@@ -23,7 +23,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The choice of a drive for each piece that is written or moved. Nothing but a count blocks. */
+/**
+ * The choice of a drive for each piece that is written or moved. Only {@link #vacancies} blocks.
+ */
 final class PieceWrites {
   private final DriveSet set;
   private final LongAccumulator earliest = new LongAccumulator(Math::min, Long.MAX_VALUE);
@@ -74,7 +76,8 @@ final class PieceWrites {
                   ? set.claims.take(claim, targets(way, piece), false, Set.of())
                   : Optional.<OpenDrive>empty();
           if (drive.isEmpty() && isUpload && set.inService().stream().anyMatch(OpenDrive::lags)) {
-            // A lookup would wait for that drive.
+            // A lookup would make the upload wait for the drive that lags, so the piece is refused
+            // at once.
             return CompletableFuture.failedFuture(noDrive());
           }
           return drive.isPresent()
@@ -85,14 +88,16 @@ final class PieceWrites {
   }
 
   /**
-   * Starts a piece on the first free one of these drives. Its finish deletes it from all others,
-   * and from that one too if it was deleted meanwhile.
+   * Starts the move of a piece to the first of these drives that has neither the piece nor a
+   * sibling. Finishing the writer deletes the piece from all other drives. If the piece's deletion
+   * was requested during the move, the new one is deleted too.
    */
   PieceWriter move(PieceId piece, long storedBytes, List<Drive> destinations) {
     return claimed(
         piece,
         claim ->
-            // A deletion that began before the claim cannot mark it, and must have ended.
+            // A deletion that began before the claim could not mark it. Wait until it has ended, or
+            // the move could bring the piece back.
             set.searches
                 .afterThose()
                 .thenCompose(_ -> lookUp(piece))
@@ -168,7 +173,11 @@ final class PieceWrites {
     return set.claims.take(claim, free, true, surplus);
   }
 
-  /** Deletes the piece from all drives but one; a lookup does not show one that is incomplete. */
+  /**
+   * Deletes the piece from every drive that answered the lookup, except the kept one, if there is
+   * one. Drives that did not list the piece are included, because a lookup does not show an
+   * incomplete piece. Nothing is deleted if the kept drive has left service.
+   */
   private CompletableFuture<Void> remove(Lookup found, @Nullable OpenDrive kept) {
     var id = found.piece().text();
     var unseen =
@@ -195,9 +204,10 @@ final class PieceWrites {
   }
 
   /**
-   * Deletes the surplus copies beside a new one, which add nothing there. If a later layout wanted
-   * them again, the blob would pass for whole although one drive has all of it. A surplus shard
-   * must stay, so the {@link Rebalancer} watches it until it is gone or can move.
+   * Deletes the surplus copies on the drive that has just got a new copy of the same blob. They add
+   * no redundancy there, and if a later layout wanted them again, the blob would seem to have all
+   * its copies although they share one drive. A surplus shard holds other bytes than the new one
+   * and must stay, so the {@link Rebalancer} watches it until it is gone or can move.
    */
   private CompletableFuture<Void> removeTwins(Lookup found, OpenDrive drive, Set<String> surplus) {
     if (found.piece() instanceof PieceId.Shard && !found.isFree(drive, Set.of())) {
@@ -228,7 +238,11 @@ final class PieceWrites {
             });
   }
 
-  /** A drive that does not answer gets no piece; it may turn out to have the same one. */
+  /**
+   * Asks all drives in service for the pieces of the blob. A drive that does not answer is left
+   * out, and so does not get the piece. It may have the piece already, so a pass is requested to
+   * look for duplicates.
+   */
   private CompletableFuture<Lookup> lookUp(PieceId piece) {
     var blob = List.of(piece.blobId());
     return set.askAll(
@@ -240,7 +254,11 @@ final class PieceWrites {
         .thenApply(found -> new Lookup(piece, found));
   }
 
-  /** Repair has time, and may need exactly the drive that lags. */
+  /**
+   * Returns the drives that may take the piece, the best first. Uploads leave out drives that lag.
+   * The repair does not, because it can wait, and a lagging drive may be the only one without a
+   * sibling.
+   */
   private List<OpenDrive> targets(Way way, PieceId piece) {
     var drives = open(set.choice().targets(piece));
     drives.removeIf(drive -> way != Way.REPLACE && drive.lags());
@@ -277,7 +295,8 @@ final class PieceWrites {
       return CompletableFuture.failedStage(frozen());
     }
     var checked = PieceReads.checked(ids);
-    // In this order, a move either waits for the deletion or learns of it.
+    // The search begins before the claims are marked. So a move that has its claim already learns
+    // of the deletion, and a later move waits until the deletion has ended.
     var search = set.searches.begin();
     set.claims.deleting(checked, wholeBlobs);
     return set.askAll(
@@ -304,7 +323,10 @@ final class PieceWrites {
             .count();
   }
 
-  /** As {@link LocalBlobs#mayBeNew}; a drive that is opened again has forgotten it. */
+  /**
+   * As {@link LocalBlobs#mayBeNew}; the times are kept here, because a drive's store forgets them
+   * when it is opened again.
+   */
   boolean mayBeNew(String id) {
     long millis = LocalBlobs.millisOf(id);
     return millis >= earliest.get() && millis <= latest.get();

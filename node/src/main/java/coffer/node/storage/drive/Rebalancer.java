@@ -36,13 +36,22 @@ final class Rebalancer implements AutoCloseable {
   /** Blobs that move at a time, each with a chunk in memory; small ones share flushes. */
   private static final int MOVES_MAX = 8;
 
-  /** Passes that move nothing take at most one part in so many of the time. */
+  /**
+   * The factor between a pass that moved nothing and the pause after it, which keeps such passes
+   * from loading the drives.
+   */
   private static final int PAUSES = 50;
 
-  /** So long may a pass over a few blobs take on a node that has just started. */
+  /**
+   * The part of a pass that does not lengthen the pause after it. On a node that has just started,
+   * even a pass over a few blobs may take this long.
+   */
   private static final Duration BRIEF = Duration.ofSeconds(2);
 
-  /** An operator waits for a drain: its pauses are shorter, and end growing after so many. */
+  /**
+   * Replaces {@link #PAUSES} during a drain, because an operator is waiting. The pauses also stop
+   * growing after this many passes that moved nothing.
+   */
   private static final int DRAIN_PAUSES = 6;
 
   private final DriveSet set;
@@ -64,7 +73,7 @@ final class Rebalancer implements AutoCloseable {
     worker = set.setup.workers().add("moves between drives", this::look);
   }
 
-  /** Has a pass begin soon, if there is a reason for one. */
+  /** Schedules a pass soon. It runs only if there may be something to move. */
   void wake() {
     changed.set(true);
     if (set.isSeveral()) {
@@ -90,7 +99,10 @@ final class Rebalancer implements AutoCloseable {
     return set.timeouts.look();
   }
 
-  /** Siblings that wait for a drive must not wait for the next pass, which may be hours away. */
+  /**
+   * Examines the urgent blobs at once. Their siblings may share a drive, whose failure would take
+   * several pieces, and the next pass may be hours away.
+   */
   private void settleUrgent() throws InterruptedException {
     var blobs = new LinkedHashSet<String>();
     set.urgent.drainTo(blobs);
@@ -222,7 +234,11 @@ final class Rebalancer implements AutoCloseable {
         });
   }
 
-  /** Ends the role that a drive has had throughout a pass, if its work is done. */
+  /**
+   * Makes a filling drive active, or a draining drive drained, if the pass has left nothing to do.
+   * A drive whose role or store changed during the pass is skipped, because the pass may have
+   * missed pieces.
+   */
   private void conclude(OpenDrive open, Role role, PieceMoves moves) {
     var drive = open.drive;
     if (!open.equals(drive.open()) || drive.known().role() != role) {
@@ -240,7 +256,10 @@ final class Rebalancer implements AutoCloseable {
     }
   }
 
-  /** Empty only if the drive holds nothing, and nothing is on its way there. */
+  /**
+   * Returns why a drain cannot finish yet. The text is empty only if the drive holds no piece and
+   * no mirror, and nothing is being written to it.
+   */
   private String obstacles(OpenDrive open, PieceMoves moves) {
     var drive = open.drive;
     onlyDamaged.remove(drive);
@@ -277,7 +296,10 @@ final class Rebalancer implements AutoCloseable {
     worker.close();
   }
 
-  /** Waits a moment after {@link #close}, so that no change of the list meets the next start. */
+  /**
+   * Waits briefly for the worker to end after {@link #close}, so that it does not change the list
+   * of drives while the next start reads it.
+   */
   void awaitEnd() {
     worker.awaitEnd(set.timeouts.answer());
   }

@@ -13,7 +13,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Which of the folders that a node finds at its start are which of its further drives. Pure.
+ * The matching of the folders that a node finds at its start to the further drives that it
+ * remembers. Pure.
  *
  * @param known the drives that it remembers, at their present paths
  * @param adopted the folders that become drives
@@ -47,7 +48,8 @@ record Recognition(List<KnownDrive> known, List<Path> adopted, List<String> igno
     for (var drive : used) {
       var path = located.get(drive.id());
       if (path == null && taken.contains(drive.path()) && !vacated.isEmpty()) {
-        // It has changed places with a drive that was found.
+        // This drive was not found, and another one is at its path. The two have probably swapped
+        // mount points, so it is expected at a path that was vacated.
         known.add(drive.at(vacated.removeFirst().path()));
       } else {
         known.add(path != null ? drive.at(path) : successor(drive, remembered, located));
@@ -64,7 +66,11 @@ record Recognition(List<KnownDrive> known, List<Path> adopted, List<String> igno
     return recognition;
   }
 
-  /** A list from a mirror may be older than the replacement of a drive. */
+  /**
+   * Returns the replacement of a drive if its path holds a drive of this node that the list does
+   * not know, otherwise the drive itself. A list that was read from a mirror may be older than that
+   * replacement.
+   */
   private static KnownDrive successor(
       KnownDrive drive, List<KnownDrive> remembered, Map<String, Path> located) {
     return located.entrySet().stream()
@@ -138,7 +144,11 @@ record Recognition(List<KnownDrive> known, List<Path> adopted, List<String> igno
     return folders;
   }
 
-  /** A drive may have moved into a folder of its former path, or out of one. */
+  /**
+   * Whether a path is configured or holds a drive of this node. A path that is only remembered may
+   * overlap a configured one, since a drive may have moved into a subfolder of its former path, or
+   * out of one.
+   */
   private static boolean isInUse(Path path, Seen seen, List<Path> configured) {
     return configured.contains(path) || seen.finding().id().isPresent();
   }

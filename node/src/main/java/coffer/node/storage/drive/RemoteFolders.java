@@ -17,7 +17,10 @@ import java.util.concurrent.Semaphore;
  * that the machine's owner has prepared, and learns no name of a file.
  */
 public final class RemoteFolders {
-  /** A look at a folder that hangs keeps its thread. */
+  /**
+   * The most folders that are inspected at a time. The inspection of a folder that hangs never
+   * ends, so without a limit callers could use up the threads.
+   */
   private static final int LOOKS_MAX = 4;
 
   /** The files by which a data folder and a further drive are known. */
@@ -75,7 +78,8 @@ public final class RemoteFolders {
       if (Files.getPosixFilePermissions(real).contains(PosixFilePermission.OTHERS_WRITE)) {
         return Optional.of("every user of the machine may write to it");
       }
-      // A drive that is mounted elsewhere now; whose it is, its identity tells later.
+      // A folder with an identity may be a known drive at a new mount point. Whether it belongs to
+      // this node is checked when it is added.
       return DriveIdentity.in(real).isPresent() || isEmpty(real)
           ? Optional.empty()
           : Optional.of("it is not empty");
@@ -89,7 +93,11 @@ public final class RemoteFolders {
         && MARKS.stream().map(folder::resolve).anyMatch(Files::isRegularFile);
   }
 
-  /** Stricter than at the node's start, which would take somebody's {@code mirror} for its own. */
+  /**
+   * Whether the folder has nothing but {@code lost+found}. The check at the node's start also
+   * allows names such as {@code mirror}, which here could make the node take somebody else's files
+   * for its own.
+   */
   private static boolean isEmpty(Path folder) throws IOException {
     try (var files = Files.list(folder)) {
       return files.allMatch(file -> file.endsWith("lost+found"));

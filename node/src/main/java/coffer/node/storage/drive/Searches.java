@@ -4,9 +4,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The searches in progress on all drives. A piece that moves leaves its old drive only when those
- * have ended that began before it arrived: they might ask the new drive too early and the old one
- * too late.
+ * The searches in progress on all drives. A moved piece is deleted from its old drive only after
+ * all searches have ended that began before it reached the new one. Such a search could otherwise
+ * ask the new drive too early and the old one too late, and miss the piece.
  */
 final class Searches {
   private volatile Generation current = new Generation();
@@ -14,7 +14,10 @@ final class Searches {
 
   /** The searches that began between two moves. */
   static final class Generation {
-    /** One more while it is the current one. */
+    /**
+     * The number of searches in progress, plus one while this is the current generation, so that it
+     * cannot end while searches still join it.
+     */
     private final AtomicInteger running = new AtomicInteger(1);
 
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -27,7 +30,11 @@ final class Searches {
     }
   }
 
-  /** A search that joins a generation just after its end has asked no drive yet, and is safe. */
+  /**
+   * Registers a search. It may join a generation that has just ended, so that the move does not
+   * wait for it. That is safe, because the search has asked no drive yet and will find the piece on
+   * the new one.
+   */
   Generation begin() {
     var joined = current;
     joined.running.incrementAndGet();

@@ -126,7 +126,10 @@ final class UnionCatalogue implements Catalogue {
         BlobId.BY_NAME, after, limit, (drive, from, most) -> drive.page(partition, from, most));
   }
 
-  /** All drives have the same order, so neighbours are on different drives. */
+  /**
+   * Merges the drives' listings, which all have the same order. Consecutive pieces are therefore
+   * usually on different drives, and can be read side by side.
+   */
   @Override
   public List<HeldBlob> inDiskOrder(Optional<String> after, int limit) {
     return single()
@@ -138,7 +141,11 @@ final class UnionCatalogue implements Catalogue {
     return pieces.stream().map(Spread::best).toList();
   }
 
-  /** Each round is complete up to the earliest end of a page that a drive has filled. */
+  /**
+   * Merges pages of all drives into one. A drive that has filled its page may have more pieces, so
+   * each round keeps only what comes up to the earliest end of a full page, and the next goes on
+   * from there.
+   */
   private List<Spread> merge(
       Comparator<BlobId> order, Optional<String> after, int limit, Paging paging) {
     int each = (int) Math.min(limit, 2L * limit / Math.max(1, set.inService().size()) + SLACK);
@@ -179,7 +186,10 @@ final class UnionCatalogue implements Catalogue {
         .max(Comparator.comparingInt(HeldBlob::chunks));
   }
 
-  /** Is no search: an audit may take minutes, and no move should wait for it. */
+  /**
+   * Audits the catalogues of the drives in service. This is not registered with {@link Searches},
+   * because an audit may take minutes and moves would have to wait for it.
+   */
   @Override
   public void audit() {
     var single = single();
