@@ -8,15 +8,19 @@ import java.util.Set;
 /** The rule by which a node deletes a piece that it should not hold. Pure. */
 public final class Surplus {
 
-  /** What a blob must still have to spare if a shard goes while a slot is empty. */
+  /**
+   * The number of confirmed shards beyond k that a blob needs before a surplus shard is deleted
+   * while a slot is empty.
+   */
   private static final int SPARE_MIN = 2;
 
   private Surplus() {}
 
   /**
-   * Whether the piece may be deleted: when the blob is all that it should be. So that one failed
-   * drive does not keep a move from making room, a shard may also go once it has arrived and a
-   * single slot is empty, which an acknowledged write may leave, too.
+   * Whether a surplus piece may be deleted. It may if every slot of its blob is confirmed. A shard
+   * may also be deleted while one slot is empty, if the same shard is confirmed in its own slot and
+   * the blob still has two shards to spare. Otherwise one failed drive would keep a move from
+   * freeing space. An acknowledged write may leave a slot empty too.
    *
    * @param slots the blob's; none if its scope has no node
    * @param confirmed the slots whose nodes have confirmed their piece, shards with equal sums
@@ -29,19 +33,23 @@ public final class Surplus {
     if (isReplaced(slots, confirmed)) {
       return true;
     }
-    // While a shard is elsewhere, its node may have more than its part, and take too many along.
+    // A node with a misplaced shard may hold more shards than planned, so its failure could lose
+    // the blob. Every shard of this code that exists must therefore be confirmed in its slot.
     return piece instanceof PieceId.Shard(var _, var code, var _)
         && hasArrived(piece, confirmed)
         && confirmed.size() >= Math.max(code.width() - 1, code.data() + SPARE_MIN)
         && stock.shards(code).stream().allMatch(shard -> hasArrived(shard, confirmed));
   }
 
-  /** Whether the blob is all that it should be. */
+  /** Whether the blob has slots, and the piece of each is confirmed. */
   public static boolean isReplaced(List<Slot> slots, Set<Slot> confirmed) {
     return !slots.isEmpty() && confirmed.containsAll(slots);
   }
 
-  /** Whether it is a shard, and in its slot. A copy has several slots, and never counts so. */
+  /**
+   * Whether the piece is a shard that is confirmed in its own slot. This is never true of a copy,
+   * which has several slots.
+   */
   public static boolean hasArrived(PieceId piece, Set<Slot> confirmed) {
     return piece instanceof PieceId.Shard
         && confirmed.stream().anyMatch(slot -> slot.piece().equals(piece));

@@ -20,7 +20,10 @@ import org.slf4j.LoggerFactory;
  * So all are read once at the pace of repair, which rebuilds the damaged ones.
  */
 public final class AdoptedPieces {
-  /** In the data folder until all are read; holds the id of the last piece that was. */
+  /**
+   * The name of a file that stays in the data folder until all pieces are verified. It holds the id
+   * of the last verified piece.
+   */
   static final String FILE = "unverified";
 
   private static final Logger LOG = LoggerFactory.getLogger(AdoptedPieces.class);
@@ -39,7 +42,10 @@ public final class AdoptedPieces {
     this.throttle = throttle;
   }
 
-  /** Has the verification begin anew; call before a drive is adopted. */
+  /**
+   * Records that all pieces must be verified from the beginning. Call it before a drive is adopted,
+   * so that a crash cannot skip the verification.
+   */
   public static void expect(Path data) throws IOException {
     DurableFile.replace(data.resolve(FILE), new byte[0]);
   }
@@ -55,7 +61,8 @@ public final class AdoptedPieces {
     }
     var after = Optional.of(lastVerified());
     long saved = System.nanoTime();
-    // The pieces of a drive that is away would be passed over.
+    // The verification pauses while a drive is absent, because the catalogue omits that drive's
+    // pieces and they would never be verified.
     while (local.drivesAbsent() == 0 && local.catalogue().complete()) {
       var page = pieces.next(after);
       if (page.isEmpty()) {

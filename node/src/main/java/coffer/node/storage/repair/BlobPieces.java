@@ -11,7 +11,7 @@ import java.util.List;
 /**
  * Some pieces of a blob, with the scope of its placement.
  *
- * @param storedBytes the blob's length; 0 unless the list has told it
+ * @param storedBytes the blob's length; 0 unless it was read from the list of blobs
  */
 record BlobPieces(Scope scope, String blobId, long storedBytes, List<PieceId> pieces) {
 

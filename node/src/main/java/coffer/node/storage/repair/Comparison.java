@@ -11,10 +11,12 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * The choice of what a comparison reads. Garbage that was never fetched and blobs in quarantine
- * make partitions differ for hours, so it remembers the digest of the differences that need no
- * work. Writes in flight make them differ for moments, so a routine comparison merges the pages of
- * a partition only if the one before could not explain it either. For one thread.
+ * The choice of the partitions whose entries a comparison reads. A partition's digests in the list
+ * and in the catalogue can differ although nothing needs repair. Garbage that was never fetched and
+ * blobs in quarantine cause that for hours, so this class remembers the digest of such differences
+ * and subtracts it. Writes in flight cause it for moments, so a routine comparison reads a whole
+ * partition only if the previous comparison could not explain its difference either. For one
+ * thread.
  */
 final class Comparison {
   private final Map<Integer, Digest> idle = new HashMap<>();
@@ -42,7 +44,10 @@ final class Comparison {
     waiting.forget();
   }
 
-  /** Number of pieces that are missing, as far as digests show it: surplus ones hide as many. */
+  /**
+   * Number of pieces that are missing, as far as the digests show it. It may be too low, because
+   * each surplus piece cancels out a missing one.
+   */
   long missing(Differences found, int partition) {
     return Math.max(0, rest(found, partition).count());
   }
@@ -65,7 +70,9 @@ final class Comparison {
     if (rest.equals(Digest.EMPTY)) {
       return List.of();
     }
-    // It may be one that has waited, which only a merge can tell.
+    // A single differing piece can be read from the digest. If pieces of this partition are
+    // waiting, an apparent extra piece may be one of them that has arrived, and only reading the
+    // whole partition can tell.
     var single =
         found
             .single(partition, rest)

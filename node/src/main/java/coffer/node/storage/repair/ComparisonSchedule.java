@@ -26,7 +26,10 @@ final class ComparisonSchedule {
   /** Whether blobs are known to be missing that the next comparison must find. */
   private boolean doubtful;
 
-  /** Whether that was so when the running comparison began, or the last one that failed. */
+  /**
+   * Whether blobs were known to be missing when a comparison began, and no comparison has counted
+   * them since.
+   */
   private boolean resolving;
 
   /** Before this time only a comparison that is wanted at once begins. */
@@ -53,7 +56,10 @@ final class ComparisonSchedule {
     restUntil = Instant.MIN;
   }
 
-  /** Keeps retries that are in vain from taking all the time. */
+  /**
+   * Delays the next comparison until this time, unless one is wanted at once. Comparisons that
+   * repair nothing would otherwise run back to back.
+   */
   synchronized void restUntil(Instant time) {
     restUntil = isUrgent() ? Instant.MIN : time;
   }
@@ -110,7 +116,10 @@ final class ComparisonSchedule {
     return next.equals(Instant.MIN);
   }
 
-  /** Whether this is the map, and nothing has changed for long enough. */
+  /**
+   * Whether the given map places pieces as the current one does, and neither the map nor the drives
+   * have changed for the quiet time.
+   */
   synchronized boolean settled(ClusterMap meant, Instant now) {
     return placesAlike(meant, map) && !now.isBefore(changedAt.plus(quiet));
   }
@@ -133,7 +142,9 @@ final class ComparisonSchedule {
     return resolving;
   }
 
-  /** Notes that what is missing is counted; copying it may take much longer. */
+  /**
+   * Notes that the comparison has counted all missing pieces. Building them may take much longer.
+   */
   synchronized void ended(Instant begun) {
     last = Optional.of(begun);
     resolving = false;

@@ -20,10 +20,16 @@ import java.util.function.BooleanSupplier;
  * repairs that go with them. For one thread.
  */
 final class Comparisons {
-  /** After work in vain, the next attempt waits so many times as long as that took. */
+  /**
+   * The factor between the duration of a comparison that repaired nothing and the pause after it.
+   */
   private static final int REST = 3;
 
-  /** A survey is repeated only after copying has gone on for so many times as long. */
+  /**
+   * The factor between the duration of a survey and the time for which pieces are built before a
+   * node's failure may cause another survey. Without it, a node that comes and goes could keep the
+   * repair surveying.
+   */
   private static final int COPYING_PER_SURVEY = 4;
 
   /** The first comparison of a new or restarted node fails until its rows have caught up. */
@@ -40,7 +46,9 @@ final class Comparisons {
   private boolean incomplete;
   private int failures;
 
-  /** Whether pieces that waited have been forgotten, and not been counted again. */
+  /**
+   * Whether the record of the waiting pieces was cleared, and no survey has counted them again yet.
+   */
   private boolean recounting;
 
   /**
@@ -89,7 +97,8 @@ final class Comparisons {
         compare(catalogue, urgent, begun);
       }
     } catch (RuntimeException failed) {
-      // An election should not put in doubt what was right a minute ago.
+      // A routine comparison can fail for a moment, as during an election. It is only retried, and
+      // the last result stays valid. The failure of a thorough one makes the result unknown.
       if (thorough) {
         thoroughAt = Instant.MIN;
         schedule.again();
@@ -141,14 +150,18 @@ final class Comparisons {
     } finally {
       work.repairs().await();
     }
-    // The repair of a copy that a reader suspected may have failed.
+    // A piece that is no longer counted may be one that a reader reported as damaged and whose
+    // repair failed. The digests do not show that, so it is read again.
     work.shortfall().comparisonEnded(this::staysCounted).forEach(node.copies()::recheck);
     if (work.comparison().anyPostponed() || !waiting.isEmpty()) {
       schedule.soon();
     }
   }
 
-  /** When a further node fails, other blobs have the fewest copies than the survey has found. */
+  /**
+   * Returns the test for whether the survey is out of date. When another node stops answering, the
+   * blobs that are most at risk may no longer be those that the survey put first.
+   */
   private BooleanSupplier outdated(List<Member> answering, Instant begun) {
     var now = work.clock().instant();
     var earliest = now.plus(Duration.between(begun, now).multipliedBy(COPYING_PER_SURVEY));

@@ -32,7 +32,8 @@ final class Confirmation {
   /**
    * What is known of a blob with surplus pieces here.
    *
-   * @param confirmed none unless the shards among them have equal sums
+   * @param confirmed the slots whose nodes have confirmed their pieces; empty if the confirmed
+   *     shards disagree on their checksums or the blob's length
    */
   record Evidence(Located found, List<Slot> slots, Set<Slot> confirmed) {
 
@@ -58,8 +59,8 @@ final class Confirmation {
   /**
    * The evidence for a page of blobs; a node that does not answer confirms nothing.
    *
-   * @param rule what it is for. Confirming reads the footer of each shard, so nothing is confirmed
-   *     for a blob whose pieces would fail the rule anyway
+   * @param rule the test that the caller will apply to the evidence. Confirming reads the footer of
+   *     each shard, so nothing is confirmed for a blob whose pieces would fail the rule anyway
    */
   List<Evidence> of(List<BlobPieces> surplus, ClusterMap map, BiPredicate<Evidence, PieceId> rule) {
     var located =
@@ -85,7 +86,9 @@ final class Confirmation {
     return located.stream().map(blob -> confirmed(blob, words)).toList();
   }
 
-  /** The best that the nodes can confirm. */
+  /**
+   * Returns the evidence that there would be if every node confirmed the pieces that it has listed.
+   */
   private static Evidence filled(Located found, ClusterMap map) {
     var slots = map.slots(found.blob().scope(), found.blob().blobId());
     return new Evidence(

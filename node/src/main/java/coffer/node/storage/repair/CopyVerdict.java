@@ -45,7 +45,8 @@ sealed interface CopyVerdict {
   /** Reads all chunks; see {@link #of(LocalBlobs, String, int, int, Throttle)}. */
   static CopyVerdict of(LocalBlobs local, String blobId, Throttle limit)
       throws InterruptedException {
-    // A file with a damaged footer has no chunks, and tells so when the first one is read.
+    // A file with a damaged footer is listed with no chunks. At least one chunk is read, so that
+    // the damage shows.
     return of(local, blobId, 0, Math.max(1, held(local, blobId)), limit);
   }
 

@@ -23,14 +23,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The pieces on this node that are known to be damaged, each with a chunk that is. A file keeps
- * them over restarts, as lines of {@code <piece id> <chunk>}. Safe for use by several threads.
+ * The pieces on this node that are known to be damaged, each with the number of one damaged chunk.
+ * A file keeps them over restarts, as lines of {@code <piece id> <chunk>}. Safe for use by several
+ * threads.
  */
 final class DamagedCopies {
   private static final Logger LOG = LoggerFactory.getLogger(DamagedCopies.class);
   private static final Pattern LINE = Pattern.compile("(" + PieceId.FORM + ") ([0-9]{1,9})");
 
-  /** A disk with more is beyond counting; repairs make room for the rest. */
+  /**
+   * The most pieces that are recorded. Further damage is not recorded until repairs have made room
+   * and it is found again.
+   */
   static final int COPIES_MAX = 100_000;
 
   private final Optional<Path> file;
@@ -66,7 +70,9 @@ final class DamagedCopies {
     }
   }
 
-  /** Returns whether the damage is news. */
+  /**
+   * Records a damaged piece. Returns false if it was known already, or if there is no room for it.
+   */
   boolean add(String blobId, int chunk) {
     if (chunks.size() >= COPIES_MAX && !chunks.containsKey(blobId)) {
       return false;

@@ -32,7 +32,7 @@ final class Deletions {
   private static final Duration PAUSE_MIN = Intervals.seconds(2);
   private static final Backoff PAUSES = new Backoff(PAUSE_MIN, Intervals.seconds(60));
 
-  /** After a round, the next waits so many times as long as that one took. */
+  /** The factor between the duration of a round of deletions and the least pause after it. */
   private static final int REST = 2;
 
   private static final int REST_IN_VAIN = 20;
@@ -71,7 +71,10 @@ final class Deletions {
     partitions.add(partition);
   }
 
-  /** Ends a long pause, since more may be in place by now; from any thread. */
+  /**
+   * Shortens the pause before the next round, because more blobs may have their wanted pieces by
+   * now. Any thread may call it.
+   */
   void soon() {
     hopeful.set(true);
   }
@@ -112,7 +115,11 @@ final class Deletions {
             : Collections.max(List.of(earliest, now.plus(pause), now.plus(inVain)));
   }
 
-  /** A leaving node goes on serving all that it has, and one that is out gets its slots back. */
+  /**
+   * Whether this node may delete surplus pieces now. The map and the drives must have settled. A
+   * leaving node deletes nothing, because it serves its pieces until it is removed. Nor does a node
+   * that is marked out, because it will get its slots back and need the pieces again.
+   */
   private boolean mayDelete(Share share) {
     var now = clock.instant();
     schedule.mapIs(node.view().map(), now);
@@ -134,7 +141,10 @@ final class Deletions {
     delete(page, share);
   }
 
-  /** A partition stays noted until it is found clean. */
+  /**
+   * Returns the surplus pieces of a partition. The partition stays noted for the next round, unless
+   * it has none and the map and the drives are still settled.
+   */
   private List<BlobPieces> surplus(Differences found, int partition, Share share) {
     partitions.remove(partition);
     boolean clean = false;

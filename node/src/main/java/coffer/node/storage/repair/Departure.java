@@ -19,12 +19,15 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
- * The count of a node's pieces that belong on other nodes and are not there yet. It is asked again
- * and again while the node leaves, so it goes on from the first partition that had not moved. The
- * answer 0 always comes from one walk over all partitions.
+ * The count of a node's pieces that belong on other nodes and are not there yet. The count is
+ * repeated while the node leaves, so each one resumes at the first partition in which the last one
+ * found unmoved pieces. The answer 0 always comes from one walk over all partitions.
  */
 final class Departure {
-  /** After so many unmoved blobs, those of the later partitions are taken to be unmoved, too. */
+  /**
+   * The number of unmoved pieces after which the count stops asking other nodes. All pieces of the
+   * remaining partitions then count as unmoved.
+   */
   static final int COUNTED_MAX = 4096;
 
   private final Healing.Parts node;
@@ -52,7 +55,10 @@ final class Departure {
     this.executor = executor;
   }
 
-  /** A count that begins after this call; callers share one that still waits. */
+  /**
+   * Returns a count that begins after this call, so that it is never out of date. Callers share a
+   * count that has not begun yet.
+   */
   synchronized CompletionStage<Long> unmoved() {
     if (!latestWaits) {
       latestWaits = true;
@@ -79,7 +85,11 @@ final class Departure {
     return unmoved > 0 || whole ? unmoved : count();
   }
 
-  /** The layouts follow a moment after the node has begun to leave. */
+  /**
+   * Whether a layout still gives this node slots, as it does for a moment after the node has begun
+   * to leave. Its pieces do not count as surplus then, so a count would wrongly find nothing to
+   * move.
+   */
   private static boolean hasSlots(Share share) {
     return share.map().layouts().entrySet().stream()
         .filter(layout -> !layout.getKey().isEnding(share.map().members()))
@@ -135,7 +145,8 @@ final class Departure {
       }
     }
     if (!lost.isEmpty()) {
-      // With a drive that is away, what the blob lacks may return.
+      // While a node or drive is absent, the blob may not be lost after all, so its pieces here
+      // still count as unmoved.
       var drives = calls.drives();
       unmoved += lost.stream().filter(scope -> drives.anyAway(scope.among(map.members()))).count();
     }
@@ -143,7 +154,9 @@ final class Departure {
   }
 
   /**
-   * Whether it is what is left of a lost blob, and either damaged or of a code that has no slots.
+   * Whether no other node can ever take over the piece, so that leaving must not wait for it.
+   * Either its blob is unreadable and the layout has no slot for the piece, or the piece is damaged
+   * beyond repair.
    */
   private boolean cannotMove(PieceId piece, Confirmation.Evidence blob) {
     var found = blob.found();

@@ -150,7 +150,10 @@ public final class Healing implements DamageReports, AutoCloseable {
     parts.copies().disregardGarbageOf(parts.list());
   }
 
-  /** Their number is limited by those who use them, and an idle node has none. */
+  /**
+   * Creates the pool of repair threads. It has no limit, because its users limit their own tasks,
+   * and it keeps no threads while the node is idle.
+   */
   private static Executor workers() {
     return Executors.newCachedThreadPool(
         Thread.ofPlatform().name("coffer-repair-", 0).daemon().factory());
@@ -198,7 +201,10 @@ public final class Healing implements DamageReports, AutoCloseable {
     deletions.soon();
   }
 
-  /** Until a drive is rebuilt, every second counts. */
+  /**
+   * Starts a comparison at once after a drive has entered or left service. Blobs lack redundancy
+   * until a lost drive's pieces are rebuilt.
+   */
   private void compareForDrives(Worker repair) {
     drivesChanged();
     repair.wake();
@@ -236,7 +242,8 @@ public final class Healing implements DamageReports, AutoCloseable {
 
   public Progress progress() {
     schedule.mapIs(view.map(), clock.instant());
-    // First, since the counts are there before a comparison is.
+    // This is read before the counts. A comparison sets the counts before it is recorded as ended,
+    // so a new comparison is never reported with old counts.
     var compared = schedule.last().filter(last -> parts.list().complete());
     return new Progress(
         shortfall.missing(),
@@ -292,8 +299,10 @@ public final class Healing implements DamageReports, AutoCloseable {
   }
 
   /**
-   * A node that was away for a while misses mostly blobs of objects that were overwritten. After a
-   * leak, such a blob may even be collected before it is checked.
+   * Whether a missing blob is worth building: the list names it and not as garbage, or the list is
+   * incomplete. A node that was away for a while misses mostly blobs of objects that have been
+   * overwritten since. When a leaked key is retired, such a blob may even be deleted before it is
+   * checked, and would count as lost.
    */
   private boolean isNeeded(BlobPieces blob) {
     return !parts.list().complete()

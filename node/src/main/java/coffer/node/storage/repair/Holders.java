@@ -50,8 +50,8 @@ final class Holders {
   /**
    * Locates the blobs, and keeps their order.
    *
-   * @param rare tells those for which to ask also the nodes that seem to hang, which would
-   *     otherwise delay every page
+   * @param rare selects the blobs for which the nodes that seem to hang are asked too. Asking those
+   *     nodes about all blobs would delay every page
    */
   List<Located> locate(List<BlobPieces> page, Predicate<Located> rare) {
     var nodes = members.all();
@@ -92,7 +92,10 @@ final class Holders {
         held.stream().collect(Collectors.groupingBy(piece -> PieceId.blobOf(piece.blobId()))));
   }
 
-  /** The scope of a blob without an entry is only a guess. */
+  /**
+   * Whether the node may have a piece of the blob. Any node may if the blob was not read from the
+   * list, because its scope is then only a guess.
+   */
   private static boolean mayHold(Member node, BlobPieces blob) {
     return !blob.isListed() || blob.scope().contains(node);
   }

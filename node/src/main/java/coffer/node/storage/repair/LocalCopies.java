@@ -28,9 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What this node knows of damage to its own pieces, which the ids here stand for. The scrub and
- * failed reads tell it; only a wrong checksum on this disk counts as damage. Safe for use by
- * several threads; no public method but {@link #close} blocks.
+ * What this node knows of damage to its own pieces. Each blob id in this class is the id of one
+ * piece. The scrub and failed reads report to it; only a wrong checksum on this disk counts as
+ * damage. Safe for use by several threads; no public method but {@link #close} blocks.
  */
 public final class LocalCopies implements AutoCloseable {
   /** The name of the list in the data folder. */
@@ -43,7 +43,10 @@ public final class LocalCopies implements AutoCloseable {
   private static final Duration SAVE_PAUSE = Duration.ofMillis(500);
   private static final Duration FORGET_PAUSE = Duration.ofSeconds(30);
 
-  /** A read error can pass, so damaged pieces are read again, ever more rarely. */
+  /**
+   * The schedule on which damaged pieces are read again, at growing intervals, because a read error
+   * may be transient.
+   */
   private final RetrySchedule rereads =
       new RetrySchedule(new Backoff(FORGET_PAUSE, Duration.ofDays(1)));
 
@@ -94,7 +97,10 @@ public final class LocalCopies implements AutoCloseable {
     listeners.add(listener);
   }
 
-  /** Has damage to the pieces of deleted objects raise no alarm, since nothing repairs them. */
+  /**
+   * Sets the list by which the pieces of deleted objects are recognized. Damage to these is not
+   * recorded, because nothing repairs them and the alarm would stay.
+   */
   void disregardGarbageOf(BlobList blobs) {
     list = Optional.of(blobs);
   }
@@ -125,7 +131,7 @@ public final class LocalCopies implements AutoCloseable {
     return found.get();
   }
 
-  /** Has the copy of a blob read soon, since somebody could not. */
+  /** Schedules a check of this node's piece, because a reader has failed to read it. */
   public void doubt(Scope scope, String blobId) {
     inspect(blobId, () -> listeners.forEach(listener -> listener.absent(scope, blobId)));
   }
@@ -170,7 +176,11 @@ public final class LocalCopies implements AutoCloseable {
     }
   }
 
-  /** That is no news. A repair that fails on it would otherwise cause the next, without a pause. */
+  /**
+   * Whether the chunk that is known to be damaged still is, in which case the piece is not reported
+   * again. A repair that fails on the piece asks for this check, so a new report would start the
+   * next repair without a pause.
+   */
   private boolean isStillDamaged(String blobId) throws InterruptedException {
     var known = damaged.chunk(blobId);
     return known.isPresent()
@@ -200,7 +210,7 @@ public final class LocalCopies implements AutoCloseable {
     }
   }
 
-  /** False unless the list says so. */
+  /** Whether the list names the piece's blob as garbage. False also if the list cannot answer. */
   private boolean isGarbage(String pieceId) {
     try {
       return list.flatMap(blobs -> blobs.find(PieceId.blobOf(pieceId)))

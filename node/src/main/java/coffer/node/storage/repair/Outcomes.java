@@ -85,9 +85,11 @@ final class Outcomes {
   }
 
   /**
-   * Either deleted just now or lost; the next comparison shows which.
+   * Counts a piece for which the nodes have too few sources. Its blob is lost, or was deleted just
+   * now, and the next comparison shows which.
    *
-   * @param first a blob counts once, however many pieces of it the node should have
+   * @param first whether this is the first such piece of its blob. Only that one is counted, so
+   *     that a blob counts as lost once
    */
   private void lost(PieceId piece, boolean first) {
     if (!first) {
@@ -106,7 +108,11 @@ final class Outcomes {
     schedule.soon();
   }
 
-  /** A full disk would fail thousands of blobs, and a reason may name each. */
+  /**
+   * Whether to log a failure: its reason must differ from the last one logged, and some time must
+   * have passed. A full disk fails thousands of blobs, and reasons that name the blob would all
+   * differ.
+   */
   private synchronized boolean isNews(String why) {
     var now = clock.instant();
     if (why.equals(lastWhy) || now.isBefore(quietUntil)) {
@@ -124,7 +130,7 @@ final class Outcomes {
     schedule.again();
   }
 
-  /** Leaves a report that found no room to a comparison. */
+  /** Requests a comparison, which makes up for a report that did not fit into the queue. */
   void dropped() {
     schedule.again();
   }

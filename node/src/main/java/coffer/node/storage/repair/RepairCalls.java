@@ -40,10 +40,11 @@ final class RepairCalls {
   }
 
   /**
-   * The word of a node for those of the pieces that it confirms; for none if it is silent.
+   * Asks a node to confirm that it holds pieces, and returns those that it confirms. A node that
+   * does not answer confirms none.
    *
-   * @param located pieces that the node has just listed. That is all that an earlier release can
-   *     say
+   * @param located pieces that the node has just listed. A node of an earlier release cannot
+   *     confirm pieces, so for such a node all of these count as confirmed
    */
   CompletableFuture<List<Word>> confirm(Member node, List<Question> located) {
     var words = new ConcurrentLinkedQueue<Word>();
@@ -66,8 +67,8 @@ final class RepairCalls {
   }
 
   /**
-   * Asks the nodes that answer, however slowly: without its answer a node counts as away, and all
-   * conversions wait. Blocks.
+   * Asks the reachable nodes how many drives they have. The timeout is long, because a node that
+   * does not answer counts as absent, and all conversions then wait. Blocks.
    */
   DriveCounts drives() {
     var nodes = new ConcurrentHashMap<String, DriveCounts.OfNode>();
@@ -94,12 +95,19 @@ final class RepairCalls {
                 Optional.of(new DriveCounts.OfNode(1, 0)).filter(one -> isEarlierRelease(failed)));
   }
 
-  /** Has a node read a piece that seemed damaged, if the call reaches it. Never blocks. */
+  /**
+   * Asks a node to check a piece that seemed damaged. A failure of the call is ignored. Never
+   * blocks.
+   */
   void doubt(Source source) {
     var _ = call(source.node(), RepairHandler.DOUBT, Stream.of(source.piece().text()), SHORT);
   }
 
-  /** It has no handler for the path. No cluster with such a node has a layout. */
+  /**
+   * Whether a failed call is taken to mean that the node runs an earlier release, which has no
+   * handler for the path. A cluster with such a node has no layout, so with a layout this is never
+   * assumed.
+   */
   private boolean isEarlierRelease(Throwable failed) {
     return (PeerException.hasStatus(failed, 404) || PeerException.hasStatus(failed, 503))
         && view.map().layouts().isEmpty();

@@ -27,9 +27,9 @@ import java.util.stream.Stream;
 /**
  * This node's answers to the repair of others, and to its own. Nothing blocks.
  *
- * <p>A node withdraws its word for a piece before it asks others whether it may delete it. Of nodes
- * that would delete on each other's word, whatever layouts they go by, at least one is thus
- * refused.
+ * <p>A node stops confirming a piece before it asks others whether it may delete that piece. If two
+ * nodes with different layouts each want to delete a piece because the other holds one, at least
+ * one of them gets no confirmation, and keeps its piece.
  */
 final class RepairHandler implements PeerHandler {
   static final String PATH = "/repair/";
@@ -128,7 +128,8 @@ final class RepairHandler implements PeerHandler {
 
   private CompletionStage<List<Word>> confirm(List<Question> questions) {
     var share = Share.of(view);
-    // Before the look at the drives: a piece that is withdrawn no longer has been deleted or kept.
+    // Withdrawn pieces are filtered out before the drives are asked. In the other order, a piece
+    // could be found, then deleted and removed from the withdrawn ones, and still be confirmed.
     var kept =
         questions.stream()
             .filter(asked -> share.contains(asked.scope(), asked.piece().text()))

@@ -27,7 +27,10 @@ final class RepairPass {
   private static final Logger LOG = LoggerFactory.getLogger(RepairPass.class);
   static final int DEFERRED_MAX = 4096;
 
-  /** More spare pieces than so many are not worth a walk of their own. */
+  /**
+   * The highest number of spare pieces that gets its own walk. Blobs with more are not urgent, and
+   * are built in that same walk.
+   */
   private static final int SPARE_MAX = 3;
 
   private final Parts parts;
@@ -80,7 +83,10 @@ final class RepairPass {
     return true;
   }
 
-  /** Builds what the survey has left, and gives up as that does. Blocks. */
+  /**
+   * Builds the pieces that the survey has deferred. Returns false if it gave up because another
+   * comparison is needed. Blocks.
+   */
   boolean buildRest(BooleanSupplier outdated) throws InterruptedException {
     if (deferredPieces > 0) {
       LOG.info("fetching {}", Count.of(deferredPieces, "missing piece"));
@@ -102,7 +108,10 @@ final class RepairPass {
     return true;
   }
 
-  /** A few at a time, since each may take minutes. */
+  /**
+   * Runs the deferred tasks a page at a time. A task may take minutes, so the pass checks between
+   * pages whether it is out of date.
+   */
   private boolean runDeferred(BooleanSupplier outdated) throws InterruptedException {
     for (var some : deferred.stream().gather(Gatherers.windowFixed(Holders.PAGE)).toList()) {
       if (outdated.getAsBoolean()) {
@@ -136,7 +145,7 @@ final class RepairPass {
     return true;
   }
 
-  /** Empties the page. */
+  /** Builds or defers the missing pieces of a page, and empties the page. */
   private void work(List<BlobPieces> page) throws InterruptedException {
     // A write that was just committed is most likely still arriving, and is checked anyway.
     page.removeIf(blob -> routine && isSettling(blob));
@@ -153,15 +162,16 @@ final class RepairPass {
 
   private void run(List<Task> page) throws InterruptedException {
     if (expected >= 0 && !page.isEmpty()) {
-      // Not before a piece has proved missing: the digests count writes in flight, too.
+      // The estimate from the digests is published only once a piece has proved to be missing. The
+      // digests also count writes in flight, which would make a healthy node report missing pieces.
       parts.shortfall().ahead(Math.max(expected, page.size()));
       expected = -1;
     }
     var due = new ArrayList<Task>();
     for (var task : page) {
       boolean now = Math.min(task.spare(), SPARE_MAX) <= spareMax;
-      // The copies of a blob that waits are not among the differences, and no later walk finds
-      // them.
+      // A blob whose shards must wait may get copies instead. These are not among the differences,
+      // so no later walk would find them, and the task runs now.
       if (now || !task.waiting().isEmpty()) {
         due.add(task);
       } else if (spareMax == 0) {

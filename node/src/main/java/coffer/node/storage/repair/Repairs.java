@@ -28,7 +28,10 @@ import java.util.stream.IntStream;
  * comparison hands over pages, and waits for a free worker.
  */
 final class Repairs {
-  /** A worker takes blobs until they have so many bytes, so that all get a part of a page. */
+  /**
+   * The size in bytes at which a worker's job takes no more blobs, so that a page is spread over
+   * all workers.
+   */
   private static final long JOB_BYTES = 16L << 20;
 
   private static final int JOB_BLOBS = 128;
@@ -52,7 +55,8 @@ final class Repairs {
 
   /**
    * @param executor has a thread for each task
-   * @param workersMin number of those for a comparison; a node with many drives has one for each
+   * @param workersMin the least number of workers for a comparison; a node with more drives has one
+   *     for each drive, up to a limit
    */
   Repairs(Parts parts, Executor executor, int workersMin) {
     this.parts = parts;

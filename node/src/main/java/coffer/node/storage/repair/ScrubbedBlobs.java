@@ -51,7 +51,8 @@ record ScrubbedBlobs(
   }
 
   /**
-   * The order of the catalogue takes turns between the drives. A store without pieces stays closed.
+   * Returns how many pieces to read at once: one for each drive, since consecutive pieces of the
+   * catalogue are usually on different drives. Without pieces, the drives are not asked.
    */
   private int width(long pieces) {
     return pieces == 0 ? 1 : Math.clamp(local.drives(), 1, WIDTH_MAX);
@@ -60,7 +61,8 @@ record ScrubbedBlobs(
   private void verify(HeldBlob blob, Throttle throttle) throws InterruptedException {
     if (!local.isOpen(blob.blobId())) {
       var verdict = CopyVerdict.of(local, blob.blobId(), 0, Math.max(1, blob.chunks()), throttle);
-      // A part of a copy can show damage, but not soundness.
+      // Reading an incomplete copy can prove that it is damaged, but not that it is sound, so only
+      // damage is reported for it.
       if (blob.whole() || verdict instanceof CopyVerdict.Damaged) {
         verdicts.accept(blob.blobId(), verdict);
       }

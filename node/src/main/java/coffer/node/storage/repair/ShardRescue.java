@@ -36,7 +36,10 @@ final class ShardRescue {
   private final Outcomes outcomes;
   private final InstantSource clock;
 
-  /** When a shard whose data seemed damaged too is read again. A read error can pass. */
+  /**
+   * The time of the next attempt for each shard whose rescue failed because data was damaged too.
+   * It is tried again because a read error may be transient.
+   */
   private final Map<PieceId, Instant> retryAt = new ConcurrentHashMap<>();
 
   ShardRescue(Healing.Parts node, Rebuilder rebuilder, Outcomes outcomes, InstantSource clock) {
@@ -76,7 +79,10 @@ final class ShardRescue {
     return needed && isBuilt(shard, rebuilder.rescue(own, others));
   }
 
-  /** A shard on a read-only drive is lacking without being suspected of any damage. */
+  /**
+   * Whether a drive in service holds the shard. A shard on a read-only drive also counts as
+   * lacking, but nothing suggests that it is damaged, so it needs no rescue.
+   */
   private boolean isInService(PieceId.Shard shard) {
     return node.local().held(List.of(shard.text())).toCompletableFuture().join()[0] > 0;
   }

@@ -69,7 +69,10 @@ final class Shortfall {
     name(blobId, State.ARRIVING);
   }
 
-  /** Stops counting a blob that was arriving; a damaged one is complete, too, and still counts. */
+  /**
+   * Stops counting a blob that was arriving and is complete now. A blob that is counted for another
+   * reason stays counted, because a damaged piece looks complete too.
+   */
   synchronized void arrived(String blobId) {
     named.computeIfPresent(blobId, (id, lack) -> lack.state() == State.ARRIVING ? null : lack);
   }
@@ -142,7 +145,10 @@ final class Shortfall {
     }
   }
 
-  /** Never none before the end: more may be missing than the digests have shown. */
+  /**
+   * Takes one piece off the estimate of those ahead. The estimate stays above zero until the
+   * comparison ends, because more may be missing than the digests have shown.
+   */
   private void passOne() {
     ahead -= ahead > 1 ? 1 : 0;
   }
@@ -171,7 +177,7 @@ final class Shortfall {
   /**
    * Forgets the blobs that were not seen to lack since the comparison began.
    *
-   * @param kept those of which that says nothing
+   * @param kept selects the blobs that stay counted although the comparison has not seen them
    * @return the forgotten ones
    */
   synchronized List<String> comparisonEnded(Predicate<String> kept) {
@@ -188,7 +194,10 @@ final class Shortfall {
     return stale;
   }
 
-  /** Named blobs may be among those ahead, so these two are not added. */
+  /**
+   * Returns the number of pieces that are still lacking. The named ones may also be among those
+   * ahead, so the larger of these two numbers counts, not their sum.
+   */
   private long left() {
     return Math.max(Math.max(named.size(), ahead) + failing.all(), named.size() + failed.all());
   }

@@ -217,7 +217,11 @@ final class Tasks {
             || node.copies().damaged().contains(source.piece().text()));
   }
 
-  /** A copy may be wrong in spite of its checksums, and is no source for its only chunk. */
+  /**
+   * Orders the sources, with those of the node that has a proven copy first. This node's suspect
+   * copy comes last, because it may be wrong in spite of its checksums. If it has only one chunk,
+   * it is left out, since that chunk is the one in doubt.
+   */
   private List<Source> inOrder(Located found, Optional<String> goodNodeId, Set<PieceId> readOnly) {
     Predicate<Source> suspect =
         source ->

@@ -35,7 +35,10 @@ final class WaitingPieces {
     return partitions.values().stream().mapToLong(Digest::count).sum();
   }
 
-  /** Whether all would still have to wait. */
+  /**
+   * Whether the drives are as they were when the pieces were found to wait, so that none can be
+   * built yet.
+   */
   boolean holdsFor(DriveCounts now) {
     return drives.equals(Optional.of(now));
   }
