@@ -18,7 +18,9 @@ record SettingMerge(
     TargetBucket bucket, Setting setting, Optional<byte[]> wanted, Optional<byte[]> present) {
   private static final String NONE = "none";
 
-  /** Those of all settings must fit into one tag. */
+  /**
+   * The length to which digests are truncated, because one bucket tag holds those of all settings.
+   */
   private static final int DIGEST_BYTES = 8;
 
   static SettingMerge of(TargetBucket bucket, Setting setting, Optional<byte[]> wanted) {

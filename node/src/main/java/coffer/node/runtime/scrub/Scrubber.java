@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 public final class Scrubber implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Scrubber.class);
 
-  /** A read of a failing disk may hang. */
+  /** The longest wait for the worker when it stops, because a read of a failing disk may hang. */
   private static final Duration STOP_MAX = Duration.ofSeconds(5);
 
   private final Setup setup;
@@ -61,7 +61,10 @@ public final class Scrubber implements AutoCloseable {
     return pause;
   }
 
-  /** Has the progress of a pass that goes on known from the start; returns the first pause. */
+  /**
+   * Measures the total size, so that a resumed pass reports its progress at once. Returns the pause
+   * before the first step.
+   */
   private Duration measure() {
     measured = true;
     try {
