@@ -28,6 +28,51 @@ import org.slf4j.LoggerFactory;
 /**
  * The comparison of one replica with the others of its group, and the gate that follows from it.
  * Safe for use by several threads; no lock is held while an answer is awaited.
+ *
+ * <h2>States of this replica</h2>
+ *
+ * <ul>
+ *   <li>{@code UNCHECKED}: it has started, and has yet to ask the other voters whether it has lost
+ *       entries.
+ *   <li>{@code SOUND}: it has asked, and is not known to lack an entry that it once stored.
+ *   <li>{@code ROLLED_BACK}: it has lost such entries. {@link Witnessed} keeps this state over
+ *       restarts.
+ * </ul>
+ *
+ * <p>In all three it takes entries from a leader. Unless it is sound and knows nothing against the
+ * candidate, it votes only if all other voters answer and none is ahead of the candidate.
+ *
+ * <ul>
+ *   <li>{@code UNCHECKED} to {@code SOUND}: a {@link #round} ends in which no voter says that it is
+ *       still starting, or any round ends after {@link #STARTING_MAX}. Voters that do not answer do
+ *       not delay this.
+ *   <li>{@code UNCHECKED} or {@code SOUND} to {@code ROLLED_BACK}: a replica with the same history
+ *       knows that this one had stored entries beyond its present end.
+ *   <li>{@code ROLLED_BACK} to {@code SOUND}: it leads, or it has applied both an entry of its
+ *       current term and the commit index of the first leader that it heard after the rollback. It
+ *       need not get all lost entries back, since the group may have lost them too. If the first
+ *       transition has not happened yet, it becomes {@code UNCHECKED} instead.
+ * </ul>
+ *
+ * <h2>States of each other replica</h2>
+ *
+ * <ul>
+ *   <li><b>Not cleared:</b> its next message waits for a comparison. It becomes diverged if that
+ *       finds a difference. Otherwise it becomes cleared, also if it cannot be asked within {@link
+ *       #SENDER_MAX}. For a sender that this node does not know yet, the known voters are compared
+ *       instead, and the sender is refused if one of them differs.
+ *   <li><b>Cleared:</b> its messages pass at once. Each comparison, and each message from it as the
+ *       leader, renews this. It ends after {@link #FRESH}, or when a replica that had answered
+ *       stops doing so for another reason than slowness, since it may come back with another disk.
+ *   <li><b>Diverged:</b> one of the two has found that they applied different entries, and its
+ *       messages are refused. This can follow either other state, and outlasts restarts. It ends
+ *       when whoever found the difference compares again and finds none, or when the other replica
+ *       is no longer a member.
+ * </ul>
+ *
+ * <p>This replica is <em>outvoted</em> while it has found another history on a majority of the
+ * voters, or does not lead and has found one on every leader that answers. Only replicas that
+ * answer now count. It then refuses all senders, and {@link GroupHistories} has the node restarted.
  */
 final class GroupHistory implements LogGate {
   private static final Logger LOG = LoggerFactory.getLogger(GroupHistory.class);
