@@ -28,8 +28,44 @@ import org.jspecify.annotations.Nullable;
  * parity follows when its stripe is complete. Chunks of the next stripe are accepted as the cells
  * of this one are confirmed, so that the writer holds about k+m cells.
  *
- * <p>Its remains are the chunks in memory, which include the first stripe until the quorum has it,
- * and the shards that are left, finished where they are.
+ * <h2>States</h2>
+ *
+ * <p>No single field holds the state. It follows from the futures {@code underWay} and {@code
+ * durable} of {@link ShardLanes}, and changes only in the blob's {@link Turns}.
+ *
+ * <ul>
+ *   <li><b>Starting:</b> no quorum has confirmed the first stripe yet, so all accepted chunks are
+ *       still on this node.
+ *   <li><b>Under way:</b> a quorum has confirmed the first stripe, or has flushed it if it is the
+ *       only one. From now on, earlier stripes exist only in the shards.
+ *   <li><b>Durable:</b> a quorum of shards is flushed, and {@link #finish} succeeds.
+ *   <li><b>Quorum lost:</b> appends and {@link #finish} fail. {@link #remains} offers the accepted
+ *       chunks to {@link RestartingBlob}, which abandons this writer when it has copied them.
+ *   <li><b>Failed:</b> all shards are being deleted, finished or not, and the memory is given back.
+ * </ul>
+ *
+ * <h2>Transitions</h2>
+ *
+ * <ul>
+ *   <li>Starting to under way: a quorum confirms the first stripe.
+ *   <li>Starting to quorum lost: too few shards are left, the first stripe does not reach its
+ *       quorum in time, or a drive of a single node is full. The shards are deleted, and the
+ *       remains are the chunks in memory.
+ *   <li>Under way to durable: the last chunk has arrived, a quorum has flushed its shards, and the
+ *       wait for slower shards is over. A blob of known length can get there before {@link #finish}
+ *       is called.
+ *   <li>Under way to quorum lost: too few shards are left. Those are finished where they are, and
+ *       the remains are these shards and the chunks of the incomplete stripe. There are no remains
+ *       if fewer than k shards can be finished, or if the blob is being restored: it would keep its
+ *       id, and a row would name the short shards.
+ *   <li>Under way to failed: a drive of a single node is full.
+ *   <li>Any state to failed: the caller calls {@link #abandon}, a chunk has the wrong length, or
+ *       the encoder, the spool or the reservation of memory fails. This includes a durable blob, so
+ *       the caller must not abandon one that a row may name.
+ * </ul>
+ *
+ * <p>Beside these states, {@link StripeIntake} may move the incomplete stripe to a spool while the
+ * client is idle. A blob that loses its quorum during that time has no remains.
  */
 final class CodedBlob implements QuorumWriter {
   /** The time between two looks at whether its nodes answer, and its client sends. */
