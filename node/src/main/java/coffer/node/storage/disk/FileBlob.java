@@ -77,13 +77,15 @@ final class FileBlob implements OpenBlob {
 
   @Override
   public void abandon() {
+    if (file == null) {
+      // Nothing was written, so a piece with this id is not this writer's to delete.
+      return;
+    }
     // Close it first: the store may be closed already.
-    if (file != null) {
-      try {
-        file.close();
-      } catch (IOException ignored) {
-        // The folder of unfinished files is emptied at start.
-      }
+    try {
+      file.close();
+    } catch (IOException ignored) {
+      // The folder of unfinished files is emptied at start.
     }
     if (!replaces) {
       store.delete(List.of(id));

@@ -36,6 +36,7 @@ final class JournaledBlob {
 
   private int lastBytes;
   private State state = State.WRITING;
+  private volatile boolean begun;
 
   JournaledBlob(BlobId id, int chunks) {
     this.id = id;
@@ -72,6 +73,16 @@ final class JournaledBlob {
 
   BlobId id() {
     return id;
+  }
+
+  /** Notes that this blob has taken the place of any earlier replica. */
+  void begin() {
+    begun = true;
+  }
+
+  /** Any thread may ask. */
+  boolean isBegun() {
+    return begun;
   }
 
   int chunks() {

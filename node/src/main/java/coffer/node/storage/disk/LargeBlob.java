@@ -28,6 +28,9 @@ final class LargeBlob implements OpenBlob {
   private @Nullable SstFileWriter writer;
   private @Nullable Path file;
 
+  /** Until something is written, a piece with this id is not this writer's to delete. */
+  private boolean begun;
+
   LargeBlob(ChunkStore store, BlobId id, boolean replaces) {
     this.store = store;
     this.id = id;
@@ -85,7 +88,7 @@ final class LargeBlob implements OpenBlob {
     closeFile();
     complete.forEach(TableFiles::remove);
     complete.clear();
-    if (!replaces) {
+    if (begun && !replaces) {
       store.delete(List.of(id));
     }
   }
@@ -93,6 +96,7 @@ final class LargeBlob implements OpenBlob {
   private SstFileWriter openFile(ChunkDatabase db) throws RocksDBException {
     var path = store.nextPendingFile();
     var opened = new SstFileWriter(store.largeTables(db), db.tableOptions);
+    begun = true;
     writer = opened;
     file = path;
     opened.open(path.toString());

@@ -16,10 +16,7 @@ final class PackedBlob implements OpenBlob {
   private final JournaledBlob blob;
   private int appended;
 
-  /**
-   * The journal of its first chunk. Before that chunk the store has an earlier replica, if any,
-   * which is not this writer's to delete.
-   */
+  /** The journal of its first chunk. */
   private @Nullable PackedBlobs journal;
 
   PackedBlob(ChunkStore store, BlobId id, int chunks) {
@@ -83,7 +80,9 @@ final class PackedBlob implements OpenBlob {
 
   @Override
   public void abandon() {
-    if (journal != null) {
+    // Until the first chunk is in the journal, the store has an earlier replica, if any, which is
+    // not this writer's to delete.
+    if (blob.isBegun()) {
       store.delete(List.of(blob.id()));
     }
   }

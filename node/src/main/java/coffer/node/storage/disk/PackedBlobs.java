@@ -119,6 +119,7 @@ final class PackedBlobs implements AutoCloseable {
 
   private synchronized void placed(ChunkDatabase db, JournaledBlob blob, int chunk, Place place) {
     if (chunk == 0) {
+      blob.begin();
       var replaced = journaled.get(blob.id());
       try {
         journaled.put(blob, PackedRows.entry(db, blob.id()));

@@ -2,6 +2,7 @@ package coffer.node.storage.disk;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import coffer.node.storage.BlobId;
 import java.io.IOException;
@@ -32,6 +33,22 @@ final class DeletionEvidenceTest {
       assertEquals(1, store.held(blob), "after a repair whose source failed");
       new IncomingBlob(store, store.begin(blob, OptionalLong.of(LENGTH), false)).abandon();
       assertEquals(1, store.held(blob), "after a late writer whose first chunk was refused");
+      store.begin(blob, OptionalLong.of(LENGTH), false).abandon();
+      assertEquals(1, store.held(blob), "after a late writer whose first chunk met a fault");
+    }
+  }
+
+  @Test
+  void replacementThatNeverReachedTheJournalKeepsTheEarlierReplica() {
+    try (var store = open()) {
+      var blob = write(store);
+      var replacement = store.begin(blob, OptionalLong.of(LENGTH), true);
+      // The journal refuses a record of this length before it writes anything, as it does when it
+      // is full.
+      var tooLong = new byte[2 * ChunkLayout.CHUNK_BYTES];
+      assertThrows(RuntimeException.class, () -> replacement.append(tooLong, tooLong.length));
+      replacement.abandon();
+      assertEquals(1, store.held(blob));
     }
   }
 
