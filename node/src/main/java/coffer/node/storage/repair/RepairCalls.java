@@ -1,9 +1,11 @@
 package coffer.node.storage.repair;
 
+import coffer.kms.stage.StageFailure;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler;
+import coffer.node.peer.PeerServer;
 import coffer.node.peer.placement.ClusterView;
 import coffer.node.storage.rebuild.Source;
 import coffer.node.storage.repair.RepairHandler.Question;
@@ -105,11 +107,12 @@ final class RepairCalls {
 
   /**
    * Whether a failed call is taken to mean that the node runs an earlier release, which has no
-   * handler for the path. A cluster with such a node has no layout, so with a layout this is never
-   * assumed.
+   * handler for the path. Any other refusal, as by a busy node, confirms nothing. A cluster with
+   * such a node has no layout, so with a layout this is never assumed.
    */
   private boolean isEarlierRelease(Throwable failed) {
-    return (PeerException.hasStatus(failed, 404) || PeerException.hasStatus(failed, 503))
+    return StageFailure.cause(failed) instanceof PeerException refused
+        && PeerServer.saysNoHandler(refused)
         && view.map().layouts().isEmpty();
   }
 

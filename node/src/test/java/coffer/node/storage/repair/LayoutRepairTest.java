@@ -262,6 +262,20 @@ final class LayoutRepairTest {
   }
 
   @Test
+  void withoutALayoutANodeThatRefusesTheQuestionConfirmsNothing() {
+    cluster.layout = Optional.empty();
+    var blob = cluster.store(LENGTH, true);
+    var surplus =
+        nodes.stream().filter(node -> node.disk.blobs.isEmpty()).findFirst().orElseThrow();
+    nodes.forEach(node -> node.earlierRelease = node != surplus);
+    cluster.refusal = "too many calls";
+    blob.put(surplus.disk, blob.copy(0));
+    cluster.settle();
+
+    assertTrue(cluster.held(blob).contains(new Slot(blob.copy(0), surplus.member.nodeId())));
+  }
+
+  @Test
   @Timeout(30)
   void knownDamageStartsNoFurtherRepair() throws InterruptedException {
     var node = nodes.getFirst();

@@ -94,6 +94,9 @@ final class RepairedCluster {
         .toList();
   }
 
+  /** The text with which the nodes that are marked as earlier releases refuse a call of repair. */
+  String refusal = "no handler for this path";
+
   Healing healing(Node node) {
     return healing.computeIfAbsent(
         node,
@@ -124,7 +127,7 @@ final class RepairedCluster {
       return CompletableFuture.failedFuture(
           node.down
               ? new PeerException(PeerException.Kind.UNREACHED, 0, "down")
-              : new PeerException(PeerException.Kind.REFUSED, 503, "no such call"));
+              : new PeerException(PeerException.Kind.REFUSED, 503, refusal));
     }
     var name = path.substring(RepairHandler.PATH.length());
     var answer =
