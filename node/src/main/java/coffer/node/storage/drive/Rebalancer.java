@@ -280,6 +280,12 @@ final class Rebalancer implements AutoCloseable {
     if (pieces > damaged) {
       return Count.of(pieces - damaged, "piece") + " could not be moved yet";
     }
+    // Repair may have taken a damaged piece away since it was counted. Then the piece that is left
+    // is a sound one.
+    long failed = Math.min(pieces, moves.left(drive, PieceMoves.Obstacle.FAILURE));
+    if (failed > 0) {
+      return Count.of(failed, "piece") + " could not be moved yet";
+    }
     if (DriveSet.await(open.ask(_ -> drive.folder.hasMirror()))) {
       return "it still has a mirror of the keys and the index";
     }
