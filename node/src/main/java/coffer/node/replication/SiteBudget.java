@@ -4,6 +4,7 @@ import coffer.node.client.copy.VersionUpload;
 import coffer.node.runtime.pace.Throttle;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -31,6 +32,9 @@ final class SiteBudget {
   /** Without it, each wait for the disk or for an answer would be lost to the rate. */
   private static final Duration RATE_CREDIT = Duration.ofMillis(250);
 
+  private static final CompletableFuture<Void> NOTHING_BEFORE =
+      CompletableFuture.completedFuture(null);
+
   private final Throttle rate;
   private final int units;
   private final Semaphore free = new Semaphore(UNITS_MAX, true);
@@ -56,15 +60,18 @@ final class SiteBudget {
   /** Runs work after all that was begun for the same path, by whatever rule or scan. */
   void inTurn(String path, Runnable work) {
     var mine = new CompletableFuture<Void>();
-    var before = turns.put(path, mine);
+    var before = Objects.requireNonNullElse(turns.put(path, mine), NOTHING_BEFORE);
     try {
-      if (before != null) {
-        Waits.of(before);
-      }
+      Waits.of(before);
       work.run();
     } finally {
-      turns.remove(path, mine);
-      mine.complete(null);
+      // If this wait was interrupted, the next in line must still wait for the work before it.
+      var _ =
+          before.thenRun(
+              () -> {
+                turns.remove(path, mine);
+                mine.complete(null);
+              });
     }
   }
 
