@@ -39,8 +39,10 @@ import org.slf4j.LoggerFactory;
  *       restarts.
  * </ul>
  *
- * <p>In all three it takes entries from a leader. Unless it is sound and knows nothing against the
- * candidate, it votes only if all other voters answer and none is ahead of the candidate.
+ * <p>In all three it takes entries from a leader, but while it is rolled back, not from one whose
+ * term is older than the entries of the replica that told it so. Unless it is sound and knows
+ * nothing against the candidate, it votes only if all other voters answer and none is ahead of the
+ * candidate.
  *
  * <ul>
  *   <li>{@code UNCHECKED} to {@code SOUND}: a {@link #round} ends in which no voter says that it is
@@ -116,6 +118,13 @@ final class GroupHistory implements LogGate {
 
   /** The last entry that this replica was told it has lost. The group may have lost it too. */
   private volatile long lost;
+
+  /**
+   * The latest term in the log of a replica that told this one of its loss. This replica has
+   * forgotten that term too. A deposed leader of an earlier one could therefore form a quorum with
+   * it, and overwrite committed entries.
+   */
+  private volatile long lostTerm;
 
   /** The commit index of a leader after the rollback; negative until one is heard. */
   private volatile long goal = -1;
@@ -310,11 +319,11 @@ final class GroupHistory implements LogGate {
     }
     heard.put(peer, testimony);
     if (!witnessed.differs(peer)) {
-      noteHeld(testimony.askerHeld());
+      noteHeld(testimony.askerHeld(), testimony.last().term());
     }
   }
 
-  private synchronized void noteHeld(long held) {
+  private synchronized void noteHeld(long held, long witnessTerm) {
     var now = standing();
     if (now.isPresent() && held > reach(now.get())) {
       LOG.warn(
@@ -324,6 +333,7 @@ final class GroupHistory implements LogGate {
           last(now.get()).index(),
           held);
       goal = -1;
+      lostTerm = Math.max(lostTerm, witnessTerm);
       witnessed.setRolledBack(true);
       lost = held;
     }
@@ -376,8 +386,8 @@ final class GroupHistory implements LogGate {
   }
 
   @Override
-  public boolean admitsLeader(String peer, long committed) {
-    if (!admits(peer)) {
+  public boolean admitsLeader(String peer, long term, long committed) {
+    if (!admits(peer) || (witnessed.rolledBack() && term < lostTerm)) {
       return false;
     }
     cleared.put(peer, nanoTime.getAsLong());

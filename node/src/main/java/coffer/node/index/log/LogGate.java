@@ -16,7 +16,7 @@ public interface LogGate {
    *
    * @param committed the leader's commit index; negative if the message has none
    */
-  default boolean admitsLeader(String peer, long committed) {
+  default boolean admitsLeader(String peer, long term, long committed) {
     return true;
   }
 

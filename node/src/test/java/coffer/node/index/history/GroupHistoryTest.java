@@ -181,7 +181,7 @@ final class GroupHistoryTest {
     List.of(a, b, c).forEach(voter -> assertEquals(Doubts.NONE, voter.compared()));
     c.asked = 0;
     assertTrue(c.history.admitsCandidate("b"));
-    assertTrue(c.history.admitsLeader("b", 1));
+    assertTrue(c.history.admitsLeader("b", 1, 1));
     assertEquals(0, c.asked);
   }
 
@@ -205,12 +205,23 @@ final class GroupHistoryTest {
     c.restart();
     assertFalse(c.history.admitsCandidate("b"));
     a.absent = Optional.empty();
-    assertTrue(c.history.admitsLeader("a", 3));
+    assertTrue(c.history.admitsLeader("a", 1, 3));
     c.write(1, 2, "acknowledged");
     assertEquals(Set.of("c"), c.compared().rolledBack());
     c.write(1, 3, "later");
     assertEquals(Doubts.NONE, c.compared());
     assertEquals(Doubts.NONE, a.compared());
+  }
+
+  @Test
+  void rolledBackReplicaDoesNotFollowALeaderThatItHadHelpedToDepose() {
+    b.write(2, 2, "acknowledged in a later term");
+    b.held.put("c", 2L);
+    assertEquals(Set.of("c"), c.compared().rolledBack());
+    b.absent = Optional.of(Witnesses.Absent.SILENT);
+    assertFalse(c.history.admitsLeader("a", 1, 1));
+    assertEquals(Set.of("c"), c.compared().rolledBack());
+    assertTrue(c.history.admitsLeader("b", 2, 2));
   }
 
   @Test
@@ -227,10 +238,10 @@ final class GroupHistoryTest {
   void sendersThatCannotTestifyAreAdmitted() {
     a.absent = Optional.of(Witnesses.Absent.UNABLE);
     b.absent = Optional.of(Witnesses.Absent.SILENT);
-    assertTrue(c.history.admitsLeader("a", 1));
+    assertTrue(c.history.admitsLeader("a", 1, 1));
     assertEquals(1, c.asked, "an earlier release is not waited for");
     assertTrue(c.history.admitsCandidate("b"));
-    assertTrue(c.history.admitsLeader("new", 1));
+    assertTrue(c.history.admitsLeader("new", 1, 1));
   }
 
   @Test
@@ -241,9 +252,9 @@ final class GroupHistoryTest {
     c.compared();
     b.absent = Optional.empty();
     c.asked = 0;
-    assertTrue(c.history.admitsLeader("a", 1));
+    assertTrue(c.history.admitsLeader("a", 1, 1));
     assertEquals(0, c.asked);
-    assertTrue(c.history.admitsLeader("b", 1));
+    assertTrue(c.history.admitsLeader("b", 1, 1));
     assertEquals(1, c.asked);
   }
 
@@ -264,8 +275,8 @@ final class GroupHistoryTest {
         voter.write(term, 2L * term - 1, "other" + term);
       }
     }
-    assertFalse(a.history.admitsLeader("b", 57));
-    assertFalse(a.history.admitsLeader("new", 57));
+    assertFalse(a.history.admitsLeader("b", 1, 57));
+    assertFalse(a.history.admitsLeader("new", 1, 57));
     assertTrue(a.compared().outvoted());
     assertFalse(b.history.admitsCandidate("a"));
     a.absent = Optional.of(Witnesses.Absent.SILENT);
@@ -283,7 +294,7 @@ final class GroupHistoryTest {
     a.write(2, 3, "acknowledged");
     b.last = new LogPosition(term, 2);
     b.leads = true;
-    assertFalse(a.history.admitsLeader("b", 2));
+    assertFalse(a.history.admitsLeader("b", 1, 2));
     assertTrue(a.history.doubts().outvoted());
     assertEquals(new Doubts(Set.of("a"), Set.of(), false), b.compared());
   }

@@ -136,7 +136,7 @@ final class GatedServer {
 
   private boolean admits(InstallSnapshotRequestProto snapshot) throws IOException {
     var request = snapshot.getServerRequest();
-    return group(request).gate().admitsLeader(sender(request), -1);
+    return group(request).gate().admitsLeader(sender(request), snapshot.getLeaderTerm(), -1);
   }
 
   private boolean admits(AppendEntriesRequestProto entries) throws IOException {
@@ -151,7 +151,9 @@ final class GatedServer {
         return false;
       }
     }
-    return group.gate().admitsLeader(sender(request), entries.getLeaderCommit());
+    return group
+        .gate()
+        .admitsLeader(sender(request), entries.getLeaderTerm(), entries.getLeaderCommit());
   }
 
   private LogGroup group(RaftRpcRequestProto request) throws IOException {
