@@ -47,6 +47,7 @@ public final class MemoryLocalBlobs implements LocalBlobs {
   public volatile int drives = 1;
 
   public volatile boolean full;
+  public volatile boolean writeFault;
   public volatile boolean fullAtEnd;
   public volatile Predicate<String> fullFor = _ -> false;
   public volatile List<String> fullDrives = List.of();
@@ -56,6 +57,11 @@ public final class MemoryLocalBlobs implements LocalBlobs {
 
   public MemoryLocalBlobs(Clock clock) {
     this.clock = clock;
+  }
+
+  @Override
+  public boolean mayHoldUnflushed() {
+    return writeFault;
   }
 
   @Override

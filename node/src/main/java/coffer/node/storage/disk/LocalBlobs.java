@@ -101,6 +101,14 @@ public interface LocalBlobs {
     return false;
   }
 
+  /**
+   * Whether {@link #held} may count pieces whose flush has failed. That happens on a node with one
+   * drive, which stays in service during a write fault. Never blocks.
+   */
+  default boolean mayHoldUnflushed() {
+    return false;
+  }
+
   /** As {@link #pieces}, without those on read-only drives, which do not count as redundancy. */
   default CompletionStage<List<HeldBlob>> piecesInService(List<String> blobIds) {
     return pieces(blobIds);

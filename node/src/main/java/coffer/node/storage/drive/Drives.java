@@ -293,6 +293,12 @@ public final class Drives implements LocalBlobs, AutoCloseable {
   }
 
   @Override
+  public boolean mayHoldUnflushed() {
+    var disk = only();
+    return disk != null && disk.fault().isPresent();
+  }
+
+  @Override
   public boolean hasReadOnlyDrives() {
     return set.readable().stream().anyMatch(store -> store.drive.open() == null);
   }

@@ -156,6 +156,7 @@ final class RepairHandler implements PeerHandler {
                         .filter(
                             piece ->
                                 !local.isOpen(piece.text())
+                                    && !local.mayHoldUnflushed()
                                     && !copies.damaged().contains(piece.text()))
                         .map(
                             piece ->

@@ -276,6 +276,22 @@ final class LayoutRepairTest {
   }
 
   @Test
+  void nodeWhoseOnlyDriveHasAWriteFaultConfirmsNothing() {
+    cluster.layout = Optional.empty();
+    var blob = cluster.store(LENGTH, true);
+    var surplus =
+        nodes.stream().filter(node -> node.disk.blobs.isEmpty()).findFirst().orElseThrow();
+    nodes.forEach(node -> node.disk.writeFault = node != surplus);
+    blob.put(surplus.disk, blob.copy(0));
+    cluster.settle();
+    assertTrue(cluster.held(blob).contains(new Slot(blob.copy(0), surplus.member.nodeId())));
+
+    nodes.forEach(node -> node.disk.writeFault = false);
+    cluster.settle();
+    cluster.assertInPlace(blob);
+  }
+
+  @Test
   @Timeout(30)
   void knownDamageStartsNoFurtherRepair() throws InterruptedException {
     var node = nodes.getFirst();
