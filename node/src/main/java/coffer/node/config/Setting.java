@@ -8,12 +8,15 @@ import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
+import com.typesafe.config.ConfigValueType;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -27,6 +30,7 @@ record Setting(String name, ConfigValue value) {
   private static final String ENVIRONMENT = "the environment";
   private static final int SHOWN_CHARS_MAX = 60;
   private static final Pattern ZERO = Pattern.compile("0+(\\.0+)?");
+  private static final Pattern INTEGER = Pattern.compile("0|-?[1-9][0-9]{0,17}");
 
   /** Typographic quotes, which word processors and chat programs insert. */
   private static final String TYPOGRAPHIC =
@@ -224,6 +228,29 @@ record Setting(String name, ConfigValue value) {
 
   /** Returns the value as JSON on one line. */
   String json() {
-    return value.render(ConfigRenderOptions.concise());
+    return asWritten(value).render(ConfigRenderOptions.concise());
+  }
+
+  /**
+   * Turns a number into text unless it is a plain integer. Otherwise a prefix that is written
+   * without quotes, such as 2024.10 or 01, would become 2024.1 or 1, and match other objects.
+   */
+  private static ConfigValue asWritten(ConfigValue element) {
+    return switch (element) {
+      case ConfigObject object ->
+          ConfigValueFactory.fromMap(
+              object.entrySet().stream()
+                  .collect(
+                      Collectors.toMap(Map.Entry::getKey, entry -> asWritten(entry.getValue()))));
+      case ConfigList list ->
+          ConfigValueFactory.fromIterable(list.stream().map(Setting::asWritten).toList());
+      default -> {
+        if (element.valueType() != ConfigValueType.NUMBER) {
+          yield element;
+        }
+        var text = element.atKey(KEY).getString(KEY);
+        yield INTEGER.matcher(text).matches() ? element : ConfigValueFactory.fromAnyRef(text);
+      }
+    };
   }
 }

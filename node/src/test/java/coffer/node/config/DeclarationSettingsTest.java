@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests of the mistakes in declarations that are found before anything is created. */
 final class DeclarationSettingsTest {
@@ -66,6 +67,17 @@ final class DeclarationSettingsTest {
     assertTrue(
         String.valueOf(refused.getMessage()).matches(".*, line 3: .*Transition"),
         refused::getMessage);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"2024.10", "2024.1", "01", "-0", "1e3", "1.0", "12345678901234567890.5"})
+  void aPrefixThatLooksLikeANumberStaysAsItIsWritten(String prefix) throws IOException {
+    var text =
+        "buckets = [{ name = one, lifecycle.Rules = [{ Status = Enabled, Filter.Prefix = %s,"
+            + " Expiration.Days = 7 }] }]";
+    var rules = read(text.formatted(prefix), "").buckets().getFirst().settings().getFirst().text();
+    assertTrue(
+        rules.contains("\"Prefix\":\"" + prefix + "\"") && rules.contains("\"Days\":7"), rules);
   }
 
   @Test
