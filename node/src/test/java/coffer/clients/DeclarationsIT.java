@@ -221,7 +221,7 @@ final class DeclarationsIT {
 
       assertEquals(
           List.of(
-              "line 2: key alias/kept was deleted, and is created again because it is declared",
+              "line 2: key alias/kept had lost its alias, and gets it back because it is declared",
               "line 2: key alias/doomed: The key is pending deletion, and is left as it is.",
               "line 1: bucket logs was deleted, and is created again because it is declared"),
           restart(node, text));
@@ -247,6 +247,13 @@ final class DeclarationsIT {
             "line 2: queue q: FifoQueue: Invalid value",
             "buckets = [{ name = typo\n encryption.key = alias/none }]",
             "line 2: bucket typo: encryption: There is no key alias/none.",
+            "buckets = [{ name = typo\n encryption.key = orders }]",
+            "line 2: bucket typo: encryption: There is no key orders.",
+            "buckets = [{ name = typo\n encryption.key = alias/aws/s4 }]",
+            "line 2: bucket typo: encryption: There is no key alias/aws/s4.",
+            "kms-keys = [{ alias = alias/mac, spec = HMAC_256, usage = GENERATE_VERIFY_MAC }]\n"
+                + " buckets = [{ name = typo, encryption.key = alias/mac }]",
+            "line 2: bucket typo: encryption: The key alias/mac is not a symmetric encryption key.",
             "buckets = [far--zone9-az9--x-s3]",
             "line 1: bucket far--zone9-az9--x-s3: The zone zone9-az9 is not available.");
     try (var node = StartedServer.embedded("--config", declare(guarded.formatted("")));

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import coffer.http.s3.operation.S3Operation;
 import coffer.iam.binding.PrincipalBinding;
+import coffer.kms.ring.KeySpec;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.BucketNames;
@@ -29,6 +30,7 @@ record DeclaredBuckets(
     PrincipalBinding principals,
     String region)
     implements Resources {
+  private static final String MANAGED_KEY = "alias/aws/s3";
   private static final byte[] NOTHING = {};
   private static final PublicAccessBlock OPEN = new PublicAccessBlock(false, false, false, false);
 
@@ -95,20 +97,22 @@ record DeclaredBuckets(
   }
 
   /**
-   * S3 accepts any alias for a general purpose bucket, so that a misspelt one would fail only the
-   * first upload. For a directory bucket it accepts no alias at all.
+   * S3 accepts any key for a general purpose bucket, so that a misspelt or unsuitable one would
+   * fail only the first upload. For a directory bucket it accepts no alias at all.
    */
   private DeclaredEncryption encryption(Declaration declared, String text) {
     var given = DeclaredEncryption.parse(text);
-    var alias =
-        given.key().filter(key -> key.startsWith("alias/") && !key.startsWith("alias/aws/"));
-    if (alias.isEmpty()) {
+    var name = given.key().orElse(MANAGED_KEY);
+    if (name.equals(MANAGED_KEY) || name.endsWith(":" + MANAGED_KEY)) {
       return given;
     }
     var key =
-        keys.key(declared.account(), alias.get())
-            .orElseThrow(() -> new Refusal("There is no key " + alias.get() + "."));
-    return BucketNames.kindOf(declared.name()) == BucketKind.DIRECTORY
+        keys.named(declared.account(), name)
+            .orElseThrow(() -> new Refusal("There is no key " + name + "."));
+    if (key.spec() != KeySpec.SYMMETRIC_DEFAULT) {
+      throw new Refusal("The key " + name + " is not a symmetric encryption key.");
+    }
+    return BucketNames.kindOf(declared.name()) == BucketKind.DIRECTORY && name.startsWith("alias/")
         ? given.withKey(key.arn())
         : given;
   }

@@ -10,16 +10,30 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** KMS keys, each of which is known by its declared alias. */
 record DeclaredKeys(RootCalls calls, KmsEndpoint kms, KeyTable table, PrincipalBinding principals)
     implements Resources {
+  private static final Pattern ARN =
+      Pattern.compile("arn:[^:]+:kms:[^:]*:([0-9]{12}):(?:key/)?([^:]+)");
 
   Optional<KeyRecord> key(String account, String alias) {
     return table
         .alias(account, alias)
         .flatMap(found -> table.key(account, found.value().keyId()))
         .map(Stored::value);
+  }
+
+  /** Finds a key by its alias, its id or the ARN of either. An ARN may name another account. */
+  Optional<KeyRecord> named(String account, String name) {
+    var arn = ARN.matcher(name);
+    if (arn.matches()) {
+      return named(arn.group(1), arn.group(2));
+    }
+    return name.startsWith("alias/")
+        ? key(account, name)
+        : table.key(account, name).map(Stored::value);
   }
 
   @Override

@@ -188,8 +188,10 @@ public final class Declarer {
     var resources = resources(declared);
     var before = ledger.read(declared);
     boolean deleted = !before.id().isEmpty() && before.origin() != Applied.Origin.CREATING;
+    boolean named;
     try {
-      if (before.id().isEmpty() || !resources.name(declared, before.id())) {
+      named = !before.id().isEmpty() && resources.name(declared, before.id());
+      if (!named) {
         ledger.write(declared, before.creating(""));
         resources.create(declared).ifPresent(id -> name(declared, before.creating(id)));
       }
@@ -201,8 +203,13 @@ public final class Declarer {
     if (deleted) {
       host.warnings()
           .accept(
-              "%s: %s was deleted, and is created again because it is declared"
-                  .formatted(declared.place(), declared.title()));
+              "%s: %s %s because it is declared"
+                  .formatted(
+                      declared.place(),
+                      declared.title(),
+                      named
+                          ? "had lost its alias, and gets it back"
+                          : "was deleted, and is created again"));
     } else {
       LOG.info("created the declared {}", declared.title());
     }
