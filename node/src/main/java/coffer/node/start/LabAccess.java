@@ -23,7 +23,13 @@ import org.jspecify.annotations.Nullable;
 public final class LabAccess {
   /** The workers that act when a date has passed. */
   private static final List<String> DUE_BY_DATE =
-      List.of("key rotation and deletion", "lifecycle", "expiry of jobs", "bounds of outboxes");
+      List.of(
+          "key rotation and deletion",
+          "lifecycle",
+          "expiry of jobs",
+          "bounds of outboxes",
+          "inventory",
+          "log delivery");
 
   private static final Duration RUN_MAX = Duration.ofSeconds(30);
 

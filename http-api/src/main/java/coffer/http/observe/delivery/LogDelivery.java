@@ -18,6 +18,7 @@ import coffer.http.wire.RequestFacts.LoggedBucket;
 import coffer.http.wire.S3Request;
 import coffer.kms.stage.Reason;
 import coffer.logfile.LogQueue;
+import coffer.store.ClockLead;
 import coffer.store.acl.BucketAcl;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.Buckets;
@@ -72,6 +73,7 @@ public final class LogDelivery implements ExchangeListener, AutoCloseable {
   private final Duration interval;
   private final Worker worker;
   private long dueNanos;
+  private Duration lead = Duration.ZERO;
 
   /** Ends the look-ups at a stop, since each takes ten seconds while the index has no quorum. */
   private final CompletableFuture<Optional<Bucket>> stopping = new CompletableFuture<>();
@@ -206,7 +208,10 @@ public final class LogDelivery implements ExchangeListener, AutoCloseable {
 
   private Duration deliverDue() {
     deliverFull();
-    if (System.nanoTime() - dueNanos >= 0) {
+    // An advance of a lab's clock ends the interval too.
+    var presentLead = ClockLead.of(clock).present();
+    if (System.nanoTime() - dueNanos >= 0 || !presentLead.equals(lead)) {
+      lead = presentLead;
       deliverAll();
       dueNanos = System.nanoTime() + interval.toNanos();
     }

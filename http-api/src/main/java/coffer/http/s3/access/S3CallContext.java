@@ -15,6 +15,7 @@ import coffer.http.wire.sse.EncryptionHeaders;
 import coffer.kms.service.S3Keys;
 import coffer.policy.ConditionValues;
 import coffer.policy.Principal;
+import coffer.store.ClockLead;
 import coffer.store.lock.ObjectLock;
 import coffer.store.object.TagSet;
 import java.time.Clock;
@@ -302,6 +303,8 @@ record S3CallContext(ServerContext server, S3Call call, PolicyResource resource,
               ? ofForm
               : SignedRequest.parse(call.request()).map(SignedRequest::date);
       return date.map(signed -> LocalDateTime.parse(signed, SIGNED).toInstant(ZoneOffset.UTC))
+          // Clients sign by the real time, also in a lab whose clock is ahead.
+          .map(signed -> signed.plus(ClockLead.of(server.clock()).at(signed)))
           .map(signed -> Long.toString(Math.max(0, Duration.between(signed, now()).toMillis())));
     } catch (S3Exception | DateTimeException unreadable) {
       return Optional.empty();
