@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The search for changes whose answer was lost, and for what the program made of each. */
 final class LostAnswerSearch {
@@ -26,6 +27,9 @@ final class LostAnswerSearch {
 
   /** What the program did next, and how often its change has taken effect by that. */
   private record Sequel(String next, Applied applied) {}
+
+  /** A key, split at the last number in its last segment. Zeros may pad the number to any width. */
+  private static final Pattern NUMBERED = Pattern.compile("(.*[^0-9]|)(0*[0-9]{1,18})([^0-9/]*)");
 
   private final Map<Name, ObjectHistory> objects = new HashMap<>();
   private final Map<Bytes, List<SeenAttempt>> writes = new HashMap<>();
@@ -72,7 +76,9 @@ final class LostAnswerSearch {
 
   private LostAnswer judged(ObjectHistory.Loss loss) {
     var sequel =
-        loss.acknowledged() ? afterRetry(loss) : sameBytes(loss).orElseGet(() -> sameObject(loss));
+        loss.acknowledged()
+            ? afterRetry(loss)
+            : sameBytes(loss).or(() -> nextNumber(loss)).orElseGet(() -> sameObject(loss));
     var call = loss.write().call();
     return new LostAnswer(
         call.operation(), call.bucket(), call.key(), loss.refusal(), sequel.next, sequel.applied);
@@ -114,6 +120,38 @@ final class LostAnswerSearch {
         .map(next -> new Sequel(next, Applied.TWICE));
   }
 
+  /**
+   * Looks for a program that was refused a numbered key, as of a log of commits, and took the next
+   * number without a look. It cannot know that the write is its own, so it may have written it
+   * again.
+   */
+  private Optional<Sequel> nextNumber(ObjectHistory.Loss loss) {
+    var write = loss.write();
+    var number = NUMBERED.matcher(write.call().key());
+    if (loss.refusal().isEmpty()
+        || !loss.creates()
+        || loss.reads() > 0
+        || loss.nextChange().isPresent()
+        || !number.matches()) {
+      return Optional.empty();
+    }
+    var next = Long.toString(Long.parseLong(number.group(2)) + 1);
+    var zeros = "0".repeat(Math.max(0, number.group(2).length() - next.length()));
+    var key = number.group(1) + zeros + next + number.group(3);
+    return Optional.ofNullable(objects.get(new Name(write.call().bucket(), key)))
+        .filter(history -> history.isCreatedAfter(write))
+        .map(any -> new Sequel("wrote " + key + " without reading it", Applied.UNCLEAR));
+  }
+
+  /** Whether the program began its append anew, with a record that may differ only by its time. */
+  private static boolean startsOver(ObjectHistory.Loss loss, SeenAttempt append) {
+    return !loss.refusal().isEmpty()
+        && !loss.shared()
+        && loss.write().appends()
+        && loss.reads() <= loss.usualReads()
+        && append.content().map(Content::size).equals(loss.write().content().map(Content::size));
+  }
+
   private static Sequel sameObject(ObjectHistory.Loss loss) {
     var read = "read it " + times(loss.reads());
     if (loss.nextChange().isEmpty()) {
@@ -131,6 +169,9 @@ final class LostAnswerSearch {
       return new Sequel(verb + " without reading it", Applied.ONCE);
     }
     var next = read + " and " + verb;
+    if (change.appends() && startsOver(loss, change)) {
+      return new Sequel(next + " of the same length", Applied.UNCLEAR);
+    }
     return change.deletes() || change.appends() || same || loss.write().deletes()
         ? new Sequel(next, Applied.ONCE)
         : afterReplacement(loss, next);

@@ -96,6 +96,15 @@ final class ObjectHistory {
         .map(last -> firstAttempts.get(last.request()));
   }
 
+  /** Whether the first change of this object was made after another attempt had begun. */
+  boolean isCreatedAfter(SeenAttempt other) {
+    return steps.stream()
+        .map(Step::attempt)
+        .filter(SeenAttempt::changedObject)
+        .limit(1)
+        .anyMatch(first -> first.begin().isAfter(other.begin()));
+  }
+
   private SeenAttempt at(int place) {
     return steps.get(place).attempt();
   }

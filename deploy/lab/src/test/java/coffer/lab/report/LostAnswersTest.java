@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  *   <li>{@code refused}: its condition failed.
  *   <li>{@code retry}: it is an attempt of the last request that had no answer.
  *   <li>{@code elsewhere}: it is for another key.
+ *   <li>A last word that begins with a slash: it is for the key after that.
  * </ul>
  */
 final class LostAnswersTest {
@@ -71,6 +72,11 @@ final class LostAnswersTest {
           put a lost, put a retry refused, put a elsewhere | TWICE | stored the same bytes again as other
           put a lost, put a retry refused, delete, put a elsewhere | ONCE | deleted it without reading it
           put a elsewhere, put a lost, put a retry refused, put a elsewhere | ONCE | neither read nor changed it
+          get, append a lost, append a retry refused, get, append b | UNCLEAR | read it once and appended other bytes of the same length
+          get, append a lost, append a retry refused, get, get, append b | ONCE | read it twice and appended other bytes
+          put a lost /009.json, put a retry refused /009.json, put b /010.json | UNCLEAR | wrote 010.json without reading it
+          put a lost /9, put a retry refused /9, get /9, put b /10 | ONCE | read it once and left it as it was
+          put b /10, put a lost /9, put a retry refused /9 | ONCE | neither read nor changed it
           put a lost, put b, put a retry | TWICE | sent it again, and so undid a later write
           """)
   void theNextRequestsTellHowOftenAChangeWasApplied(String history, Applied applied, String next) {
@@ -151,7 +157,8 @@ final class LostAnswersTest {
 
   private Seen step(List<String> words) {
     var verb = words.getFirst();
-    var key = words.contains("elsewhere") ? "other" : "k";
+    var usual = words.contains("elsewhere") ? "other" : "k";
+    var key = words.getLast().startsWith("/") ? words.getLast().substring(1) : usual;
     boolean retry = words.contains("retry");
     var invocation = retry ? unanswered : "request " + clock;
     int status = 200;
