@@ -215,6 +215,12 @@ start_lab() {
   [[ " $* " != *" --proxy "* ]] || compiler=(-XX:TieredStopAtLevel=4)
   # An attached lab is its own supervisor.
   [[ " $* " != *" --attached "* ]] || heap=256m
-  exec "$java_home/bin/java" "-Xmx$heap" -XX:+UseSerialGC -XX:-UsePerfData "${compiler[@]}" "-Dcoffer.installation=$root" \
+  local properties=("-Dcoffer.installation=$root")
+  # Without a locale, Java replaces all letters outside ASCII in the arguments of "lab run". Its command gets LC_ALL back.
+  if [[ "${1:-}" == run && "$(locale charmap 2> /dev/null)" == ANSI_X3.4-1968 ]]; then
+    properties+=("-Dcoffer.callers-lc-all=${LC_ALL-}")
+    export LC_ALL=C.UTF-8
+  fi
+  exec "$java_home/bin/java" "-Xmx$heap" -XX:+UseSerialGC -XX:-UsePerfData "${compiler[@]}" "${properties[@]}" \
     -cp "$classes" coffer.lab.command.Main "$@"
 }

@@ -13,6 +13,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from pathlib import Path
 from typing import Any
 
 import boto3
@@ -53,6 +54,7 @@ def without_account(request: Any, **_: object) -> None:
 class Lab:
     described: dict[str, Any]
     session: Any
+    configuration: Path
 
     def client(self, service: str, signature: str | None = None, **keys: str) -> Any:
         config = Config(retries={"total_max_attempts": 1}, signature_version=signature)
@@ -84,7 +86,7 @@ def started(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Lab]:
     with subprocess.Popen(line, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
         assert process.stdout
         described = json.loads(process.stdout.readline())
-        yield Lab(described, boto3.Session(described["accessKeyId"], described["secretAccessKey"], None, described["region"]))
+        yield Lab(described, boto3.Session(described["accessKeyId"], described["secretAccessKey"], None, described["region"]), file)
         with open(f"{described['folder']}/processes") as listed:
             pids = [int(entry.split()[0]) for entry in listed]
     assert process.returncode == 0
@@ -206,6 +208,11 @@ def test_signatures_and_sessions_age(lab: Lab) -> None:
     lab.advance("1h")
 
     assert [status(url) for url in before + presigned(600)] == [403, 403, 200, 200, 200, 200]
+    old = {"NumericGreaterThan": {"s3:signatureAge": "600000"}}
+    deny = {"Effect": "Deny", "Principal": "*", "Action": "s3:GetObject", "Resource": "arn:aws:s3:::plain/*", "Condition": old}
+    s3.put_bucket_policy(Bucket="plain", Policy=json.dumps({"Statement": [deny]}))
+    assert [status(before[2]), status(presigned(600)[0])] == [403, 200]
+    s3.get_object(Bucket="plain", Key="a")
     with refused("AccessDenied"):
         s3.list_objects_v2(Bucket=DIRECTORY)
     with refused("ExpiredToken"):
@@ -243,6 +250,31 @@ def test_what_becomes_due_has_happened(lab: Lab) -> None:
     assert lab.command("reset").returncode == 0
     s3.put_object(Bucket="orders", Key="a")
     assert abs(s3.head_object(Bucket="orders", Key="a")["LastModified"].timestamp() - time.time()) < 60
+
+
+def test_reports_and_access_logs_are_delivered(lab: Lab) -> None:
+    s3 = lab.client("s3")
+    s3.create_bucket(Bucket="reports", **IN_REGION)
+    services = {"Service": ["s3.amazonaws.com", "logging.s3.amazonaws.com"]}
+    allow = {"Effect": "Allow", "Principal": services, "Action": "s3:PutObject", "Resource": "arn:aws:s3:::reports/*"}
+    s3.put_bucket_policy(Bucket="reports", Policy=json.dumps({"Statement": [allow]}))
+    s3.put_bucket_logging(Bucket="orders", BucketLoggingStatus={"LoggingEnabled": {"TargetBucket": "reports", "TargetPrefix": "log/"}})
+    target = {"S3BucketDestination": {"Bucket": "arn:aws:s3:::reports", "Format": "CSV", "Prefix": "list"}}
+    daily = {"Id": "all", "IsEnabled": True, "IncludedObjectVersions": "Current", "Schedule": {"Frequency": "Daily"}, "Destination": target}
+    s3.put_bucket_inventory_configuration(Bucket="orders", Id="all", InventoryConfiguration=daily)
+    s3.put_object(Bucket="orders", Key="a")
+
+    lab.advance("2d")
+    assert [one["Prefix"] for one in s3.list_objects_v2(Bucket="reports", Delimiter="/")["CommonPrefixes"]] == ["list/", "log/"]
+
+
+def test_run_refuses_a_lab_whose_configuration_has_changed(started: Lab) -> None:
+    started.configuration.write_text(CONFIGURATION.replace("name = orders", "name = other"))
+    try:
+        run = started.command("run", "no-faults", "--", "true")
+    finally:
+        started.configuration.write_text(CONFIGURATION)
+    assert (run.returncode, "has changed since the running lab started" in run.stderr) == (2, True)
 
 
 @pytest.mark.parametrize("span", ["", "-1h", "soon", "201y", "9999999999999y"])

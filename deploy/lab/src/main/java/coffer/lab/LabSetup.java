@@ -1,9 +1,9 @@
 package coffer.lab;
 
+import coffer.lab.cluster.SavedText;
 import coffer.lab.cluster.Topology;
 import coffer.lab.proxy.AwsHosts;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,13 +77,16 @@ public record LabSetup(
         .orElse(AwsHosts.REGION);
   }
 
-  /** Finds a setting that begins a line outside all braces. */
+  /** Finds a setting outside all inner braces that begins a line, or is a member of JSON. */
   private Optional<String> setting(String name) throws IOException {
-    var text = config.isPresent() ? Files.readString(config.get()) : "";
+    var text = config.isPresent() ? SavedText.read(config.get()).strip() : "";
+    if (text.startsWith("{") && text.endsWith("}")) {
+      text = text.substring(1, text.length() - 1);
+    }
     while (BLOCK.matcher(text).find()) {
       text = BLOCK.matcher(text).replaceAll("");
     }
-    return Pattern.compile("(?m)^\\h*" + name + "\\h*[=:]\\h*\"?([\\w-]+)")
+    return Pattern.compile("(?m)(?:^\\h*\"?|,\\h*\")" + name + "\"?\\h*[=:]\\h*\"?([\\w-]+)")
         .matcher(text)
         .results()
         .map(found -> found.group(1))

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import coffer.lab.cluster.Topology;
 import coffer.lab.fault.FaultSyntax;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class LabSetupTest {
@@ -37,12 +39,39 @@ final class LabSetupTest {
   }
 
   @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "UTF-8 | \uFEFFregion = eu-west-1",
+        "UTF-16 | region = eu-west-1",
+        "UTF-16LE | \uFEFFregion = eu-west-1",
+        "UTF-8 | {\"region\":\"eu-west-1\"}",
+        "UTF-8 | {\"a\":{\"region\":\"x\"}, \"region\": \"eu-west-1\"}"
+      })
+  void theConfigurationIsReadAsPeopleSaveIt(String charset, String text, @TempDir Path folder)
+      throws IOException {
+    var file = Files.writeString(folder.resolve("coffer.conf"), text, Charset.forName(charset));
+    var setup = new LabSetup(false, Optional.empty(), List.of(), Optional.of(file));
+
+    assertEquals("eu-west-1", setup.expectedRegion());
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"use1-az4", "use1-az4,use1-az4", "use1-az4,all", "use1-az4,USE1-AZ5"})
   void wrongZoneIdsAreRefused(String text) {
     var ids = List.of(text.split(","));
     assertThrows(
         IllegalArgumentException.class,
         () -> new LabSetup(false, Optional.empty(), ids, Optional.empty()).zonesOf(TWO_ZONES));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"in s3://plain", "in plain/*", "of PutObject of GetObject"})
+  void aFilterThatCannotMeanWhatItSaysIsRefused(String filter) {
+    var syntax = new FaultSyntax(TWO_ZONES, List.of());
+
+    assertEquals("slow-down 10% in plain/a", syntax.parse("slow-down 10% in plain/a").toString());
+    assertThrows(IllegalArgumentException.class, () -> syntax.parse("slow-down 10% " + filter));
   }
 
   @Test

@@ -70,6 +70,22 @@ final class LabFolder {
     new ProcessList(path()).create();
   }
 
+  /** Keeps the configuration with which the lab starts. Its nodes read their file only then. */
+  void keepConfiguration(Path file) throws IOException {
+    Files.copy(file, keptConfiguration());
+  }
+
+  /** Whether a configuration has changed since the lab started with it. */
+  boolean isOutdatedBy(Path file) throws IOException {
+    return Files.exists(keptConfiguration())
+        && Files.exists(file)
+        && Files.mismatch(file, keptConfiguration()) >= 0;
+  }
+
+  private Path keptConfiguration() {
+    return path().resolve("configuration-at-start");
+  }
+
   /** Records a process, to be ended with the lab. */
   void add(long pid) throws IOException {
     new ProcessList(path()).add(pid);

@@ -53,6 +53,8 @@ public final class Main implements Callable<Integer> {
     Objects.requireNonNull(commands.getSubcommands().get("inject"))
         .setUnmatchedOptionsArePositionalParams(true);
     return commands
+        // The command of "lab run" may have such words, as in curl -d @body.json.
+        .setExpandAtFiles(false)
         .registerConverter(Path.class, HomePath::of)
         .setExecutionExceptionHandler(
             (failed, line, result) -> {

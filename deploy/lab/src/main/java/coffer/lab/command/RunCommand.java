@@ -113,6 +113,13 @@ final class RunCommand implements Callable<Integer> {
           spec.commandLine(),
           "the running lab " + difference.get() + ": stop it with coffer lab down");
     }
+    var config = shape.setup().config();
+    if (running.isPresent() && config.isPresent() && folder.isOutdatedBy(config.get())) {
+      throw new ParameterException(
+          spec.commandLine(),
+          config.get()
+              + " has changed since the running lab started: stop it with coffer lab down");
+    }
     var scenario = read(shape);
     requireProgram(command.getFirst());
     requireFolder(page);

@@ -26,6 +26,7 @@ import picocli.CommandLine.Spec;
     sortOptions = false)
 final class UpCommand implements Callable<Integer> {
   private static final int PORT_MAX = 65_535;
+  private static final int TMPDIR_CHARS_MAX = 60;
   private static final Duration READY_MAX = Duration.ofMinutes(10);
   private static final int LINES_SHOWN = 15;
 
@@ -58,7 +59,7 @@ final class UpCommand implements Callable<Integer> {
     }
     require(port >= 0 && port <= PORT_MAX, "--port needs a number from 0 to " + PORT_MAX);
     if (attached && !spec.commandLine().getParseResult().hasMatchedOption("--folder")) {
-      folder = new LabFolder(Files.createTempDirectory("coffer-lab-"));
+      folder = new LabFolder(Files.createTempDirectory(temporaryFolder(), "coffer-lab-"));
     }
     if (folder.supervised()) {
       throw new IOException(
@@ -68,6 +69,9 @@ final class UpCommand implements Callable<Integer> {
       System.out.println("lab: deleted the data of an earlier lab");
     }
     folder.create();
+    if (shape.setup().config().isPresent()) {
+      folder.keepConfiguration(shape.setup().config().get());
+    }
     if (attached) {
       new AttachedLab(folder).run(shape, port);
       return 0;
@@ -83,6 +87,16 @@ final class UpCommand implements Callable<Integer> {
         "lab: ready after " + Duration.ofNanos(System.nanoTime() - start).toSeconds() + " s");
     System.out.print(folder.control().ask("status"));
     return 0;
+  }
+
+  /** Java ignores TMPDIR. A long one would leave no room for the path of the lab's socket. */
+  private static Path temporaryFolder() {
+    var wished = System.getenv().getOrDefault("TMPDIR", "");
+    boolean usable =
+        wished.startsWith("/")
+            && wished.length() <= TMPDIR_CHARS_MAX
+            && Files.isDirectory(Path.of(wished));
+    return Path.of(usable ? wished : System.getProperty("java.io.tmpdir"));
   }
 
   private String keptLogs() {

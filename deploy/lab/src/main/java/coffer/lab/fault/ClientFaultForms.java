@@ -6,6 +6,7 @@ import coffer.lab.gateway.Service;
 import coffer.lab.gateway.ServiceError;
 import coffer.lab.gateway.TrafficRule;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 
 /** The text forms of faults between applications and S3. */
@@ -159,15 +160,28 @@ final class ClientFaultForms {
     }
   }
 
+  /** Refuses the spellings of other tools, which would match no request. */
+  private static String place(String word) {
+    if (word.startsWith("s3://") || word.startsWith("arn:") || word.endsWith("*")) {
+      throw new IllegalArgumentException(
+          "in needs a bucket or BUCKET/PREFIX, without a scheme or *, not " + word);
+    }
+    return word;
+  }
+
   /** Reads a filter, and appends it in the order of its parts. */
   private static RequestFilter filter(FaultWords words, StringBuilder text) {
     var filter = RequestFilter.ALL;
+    var parts = new HashSet<String>();
     while (words.more()) {
       var part = words.word("");
+      if (!parts.add(part)) {
+        throw new IllegalArgumentException(part + " is given twice: inject a fault for each");
+      }
       filter =
           switch (part) {
             case "of" -> filter.of(Operations.known(words.word("an operation")));
-            case "in" -> filter.in(words.word("a bucket"));
+            case "in" -> filter.in(place(words.word("a bucket")));
             case "at" -> filter.inZone(filtered(words.zone()));
             default ->
                 throw new IllegalArgumentException(

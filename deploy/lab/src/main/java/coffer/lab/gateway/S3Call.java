@@ -83,6 +83,29 @@ public record S3Call(String operation, String bucket, String key) {
           DELETE - DeleteObject
           """);
 
+  /** The subresources without a row above. Their requests are not those of the bucket or object. */
+  private static final Set<String> OTHER_SUBRESOURCES =
+      Set.of(
+          "abac",
+          "accelerate",
+          "analytics",
+          "intelligent-tiering",
+          "inventory",
+          "logging",
+          "metadataConfiguration",
+          "metadataInventoryTable",
+          "metadataJournalTable",
+          "metadataTable",
+          "metrics",
+          "notification",
+          "ownershipControls",
+          "policyStatus",
+          "publicAccessBlock",
+          "replication",
+          "requestPayment",
+          "torrent",
+          "website");
+
   /** The operations that the gateway tells apart. */
   public static final Set<String> OPERATIONS = operations();
 
@@ -150,7 +173,7 @@ public record S3Call(String operation, String bucket, String key) {
       for (var parameter : query.split("&")) {
         int equals = parameter.indexOf('=');
         var name = equals < 0 ? parameter : parameter.substring(0, equals);
-        var special = table.get(method + " " + name);
+        var special = OTHER_SUBRESOURCES.contains(name) ? OTHER : table.get(method + " " + name);
         if (special != null) {
           found = special;
           break;

@@ -40,6 +40,7 @@ final class CommandVariables {
       String region,
       Lab.Credentials credentials,
       Optional<AwsProxy> proxy) {
+    restoreLocale(variables);
     var callers = new TreeMap<>(variables);
     variables
         .entrySet()
@@ -52,6 +53,17 @@ final class CommandVariables {
     variables.put("AWS_SECRET_ACCESS_KEY", credentials.secretAccessKey());
     variables.put("COFFER_LAB_URL", endpoint + "/-/lab/");
     return changes(callers, variables);
+  }
+
+  /** The launcher may have set LC_ALL for this JVM alone. */
+  private static void restoreLocale(Map<String, String> variables) {
+    var callers = System.getProperty("coffer.callers-lc-all");
+    if (callers != null) {
+      variables.remove("LC_ALL");
+      if (!callers.isEmpty()) {
+        variables.put("LC_ALL", callers);
+      }
+    }
   }
 
   private static boolean leadsAway(String name, String value, boolean proxied) {

@@ -1,9 +1,9 @@
 package coffer.lab.scenario;
 
+import coffer.lab.cluster.SavedText;
 import coffer.lab.fault.FaultSyntax;
 import coffer.lab.fault.Suggestion;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,15 +55,7 @@ public final class ScenarioLibrary {
     if (Files.size(file) > BYTES_MAX) {
       throw new IllegalArgumentException(name + " is larger than 1 MiB, the limit for a scenario");
     }
-    return ScenarioFile.parse(name, text(file), faults, seed);
-  }
-
-  private static String text(Path file) throws IOException {
-    try {
-      return Files.readString(file);
-    } catch (CharacterCodingException wrong) {
-      throw new IllegalArgumentException(file + " is not UTF-8 text", wrong);
-    }
+    return ScenarioFile.parse(name, SavedText.read(file), faults, seed);
   }
 
   /** Returns the text of a ready-made scenario. */

@@ -54,6 +54,20 @@ final class LauncherIT {
   }
 
   @Test
+  void theCommandGetsItsWordsAsTheyWereTyped() throws IOException, InterruptedException {
+    var printed =
+        shell(
+            """
+            echo other words > body.json
+            word=$(printf 'gr\\303\\266\\303\\237e')
+            LC_ALL=C coffer lab run --folder lab no-faults -- sh -c '
+              curl --silent --output /dev/null $AWS_ENDPOINT_URL/b/k
+              echo "got $1 $(printf %s "$2" | od -An -tx1 | tr -d " ") $LC_ALL"' sh @body.json "$word"
+            """);
+    assertTrue(printed.contains("got @body.json 6772c3b6c39f65 C\n"), printed);
+  }
+
+  @Test
   void theCommandInTheReportReplaysTheRun() throws IOException, InterruptedException {
     Files.writeString(folder.resolve("a half.conf"), "at 0s: slow-down 50%");
     var first =

@@ -26,6 +26,9 @@ final class S3CallTest {
         "POST /b/k?uploads, CreateMultipartUpload, b, k",
         "POST /b/k?uploadId=u, CompleteMultipartUpload, b, k",
         "HEAD /b/%zz, HeadObject, b, %zz",
+        "PUT /b?notification, Other, b, ''",
+        "DELETE /b?publicAccessBlock, Other, b, ''",
+        "GET /b?inventory&id=daily, Other, b, ''",
         "PATCH /b/k, Other, b, k"
       })
   void operationBucketAndKeyAreRecognised(
