@@ -3,6 +3,7 @@ package coffer.node.cluster.local;
 import coffer.leniency.Strictness;
 import coffer.node.config.DataFolder;
 import coffer.node.config.StartException;
+import coffer.node.runtime.Count;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -125,7 +126,7 @@ public final class LocalCluster {
    * Starts all nodes that are not running, and waits until they are ready.
    *
    * @param commands creates the first node's folder and join tokens
-   * @param progress receives a line for each node that has become ready
+   * @param progress receives a line when nodes are started, and for each that has become ready
    * @throws StartException if a node is running in the other mode
    */
   public void up(Commands commands, Strictness strictness, Consumer<String> progress) {
@@ -236,6 +237,9 @@ public final class LocalCluster {
 
   private void awaitReady(Map<LocalNode, Process> started, Consumer<String> progress)
       throws IOException {
+    if (!started.isEmpty()) {
+      progress.accept("starting " + Count.of(started.size(), "node"));
+    }
     long deadline = System.nanoTime() + READY_MAX.toNanos();
     for (var entry : started.entrySet()) {
       var node = entry.getKey();

@@ -56,7 +56,7 @@ public final class Settling {
       var awaited =
           faults.orElse(List.of()).stream()
               .filter(fault -> OF_A_START.contains(ConditionKind.valueOf(fault.name())))
-              .map(fault -> fault.name() + " (" + fault.count() + ")")
+              .map(Condition::summary)
               .toList();
       unchanged = awaited.equals(shown) ? unchanged.plus(PAUSE) : Duration.ZERO;
       if (awaited.isEmpty()
@@ -65,7 +65,7 @@ public final class Settling {
         return faults;
       }
       if (unchanged.isZero()) {
-        progress.accept("waiting for the end of " + String.join(", ", awaited));
+        progress.accept("not healthy yet. " + String.join(" ", awaited));
       }
       shown = awaited;
       sleep.accept(PAUSE);

@@ -16,7 +16,9 @@ final class SettlingTest {
   private Duration waited = Duration.ZERO;
 
   private static List<Condition> one(String name, Severity severity, long count) {
-    return count == 0 ? List.of() : List.of(new Condition(name, severity, count, "", ""));
+    return count == 0
+        ? List.of()
+        : List.of(new Condition(name, severity, count, count + " left.", ""));
   }
 
   private List<Condition> await(LongFunction<List<Condition>> bySecond) {
@@ -31,10 +33,7 @@ final class SettlingTest {
   void showsEachChangeUntilTheClusterIsHealthy() {
     assertEquals(
         List.of(), await(second -> one("NODES_JOINING", Severity.WARNING, 2 - second / 3)));
-    assertEquals(
-        List.of(
-            "waiting for the end of NODES_JOINING (2)", "waiting for the end of NODES_JOINING (1)"),
-        lines);
+    assertEquals(List.of("not healthy yet. 2 left.", "not healthy yet. 1 left."), lines);
     assertEquals(Duration.ofSeconds(6), waited);
   }
 
