@@ -36,6 +36,7 @@ def point_at(lab: Lab, patch: pytest.MonkeyPatch) -> None:
 
     session_class = botocore.session.Session
     create, get_credentials = session_class.__init__, session_class.get_credentials
+    set_variable = session_class.set_config_variable
     own_sessions: weakref.WeakSet[Any] = weakref.WeakSet()
 
     def create_own(session: Any, *arguments: Any, **options: Any) -> None:
@@ -46,7 +47,13 @@ def point_at(lab: Lab, patch: pytest.MonkeyPatch) -> None:
         # An earlier session may have cached the user's credentials, or those of another lab.
         return get_credentials(session) if session in own_sessions else _root(lab)
 
+    def set_without_profile(session: Any, name: str, value: Any) -> None:
+        # The user's files are not read, so a profile that the application names would be missing.
+        if name != "profile":
+            set_variable(session, name, value)
+
     patch.setattr(session_class, "__init__", create_own)
+    patch.setattr(session_class, "set_config_variable", set_without_profile)
     patch.setattr(session_class, "get_credentials", credentials_of)
 
 

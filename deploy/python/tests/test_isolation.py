@@ -104,3 +104,9 @@ def test_the_names_of_aws_never_reach_the_resolver(monkeypatch):
             socket.getaddrinfo(host, 443)
     socket.getaddrinfo("localhost", 443)
     assert asked == ["localhost"]
+
+
+def test_a_named_profile_leads_to_the_lab(coffer):
+    s3 = boto3.Session(profile_name="real").client("s3")
+    s3.create_bucket(Bucket="by-profile")
+    coffer.client().head_bucket(Bucket="by-profile")
