@@ -72,10 +72,9 @@ final class DeclarationSettingsTest {
   @ParameterizedTest
   @ValueSource(strings = {"2024.10", "2024.1", "01", "-0", "1e3", "1.0", "12345678901234567890.5"})
   void aPrefixThatLooksLikeANumberStaysAsItIsWritten(String prefix) throws IOException {
-    var text =
-        "buckets = [{ name = one, lifecycle.Rules = [{ Status = Enabled, Filter.Prefix = %s,"
-            + " Expiration.Days = 7 }] }]";
-    var rules = read(text.formatted(prefix), "").buckets().getFirst().settings().getFirst().text();
+    var rule = "{ Status = Enabled, Filter.Prefix = " + prefix + ", Expiration.Days = 7 }";
+    var declared = read("buckets = [{ name = one, lifecycle.Rules = [" + rule + "] }]", "");
+    var rules = declared.buckets().getFirst().settings().getFirst().text();
     assertTrue(
         rules.contains("\"Prefix\":\"" + prefix + "\"") && rules.contains("\"Days\":7"), rules);
   }
