@@ -29,7 +29,7 @@ final class RunCommandTest {
   })
   void refusesMistakesBeforeAnythingStarts(String scenario, String command, String complaint)
       throws IOException {
-    Files.write(folder.resolve("binary"), new byte[] {(byte) 0xff, (byte) 0xfe});
+    Files.write(folder.resolve("binary"), new byte[] {(byte) 0xff, (byte) 0xff});
     var lab = folder.resolve("lab");
     var name = scenario.equals("binary") ? folder.resolve(scenario).toString() : scenario;
     var lines = complaints(2, "run", "--folder", lab.toString(), name, "--", command);
