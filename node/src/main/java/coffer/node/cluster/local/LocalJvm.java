@@ -11,18 +11,9 @@ final class LocalJvm {
   private static final List<String> CROWDED = List.of("-Xmx256m", "-XX:+UseSerialGC");
 
   /**
-   * For more nodes than cores, where the compilers would take half of the CPU time of a start. The
-   * nodes do not warm up, nor compile what was hot when the ahead-of-time cache was trained. The
-   * second compiler takes only code that runs twenty times as often as usual, and all long loops.
+   * With more nodes than cores, the warm-up of ciphers would hold up the nodes that still start.
    */
-  private static final List<String> LAZY =
-      List.of(
-          "-XX:+UnlockDiagnosticVMOptions",
-          "-XX:-AOTReplayTraining",
-          "-XX:CICompilerCount=2",
-          "-XX:Tier4InvocationThreshold=100000",
-          "-XX:Tier4CompileThreshold=300000",
-          "-Dcoffer.warming-rounds=0");
+  private static final String NO_WARM_UP = "-Dcoffer.warming-rounds=0";
 
   /** So many nodes run as any other: large uploads keep a small heap collecting garbage. */
   private static final int UNCROWDED_MAX = 3;
@@ -47,7 +38,7 @@ final class LocalJvm {
       command.addAll(CROWDED);
     }
     if (crowded && nodes > Runtime.getRuntime().availableProcessors()) {
-      command.addAll(LAZY);
+      command.add(NO_WARM_UP);
     }
     var configured = System.getenv("COFFER_JAVA_OPTS");
     if (configured != null && !configured.isBlank()) {
