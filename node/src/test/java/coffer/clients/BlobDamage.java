@@ -1,9 +1,9 @@
 package coffer.clients;
 
+import coffer.node.runtime.LiveFolder;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -14,7 +14,7 @@ final class BlobDamage {
 
   /** The files in a data folder, the oldest blob first. */
   static List<Path> files(Path data) {
-    try (var files = Files.walk(data.resolve("chunks").resolve("blobs"))) {
+    try (var files = LiveFolder.walk(data.resolve("chunks").resolve("blobs"))) {
       return files
           .filter(file -> file.toString().endsWith(".blob"))
           .sorted(Comparator.comparing(Path::getFileName))

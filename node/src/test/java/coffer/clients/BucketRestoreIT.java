@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.runtime.LiveFolder;
 import java.io.ByteArrayOutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.Base64;
@@ -135,7 +135,7 @@ final class BucketRestoreIT {
   }
 
   private static Set<Path> blobFiles() throws Exception {
-    try (var files = Files.walk(server.data().resolve("chunks/blobs"))) {
+    try (var files = LiveFolder.walk(server.data().resolve("chunks/blobs"))) {
       return files.filter(file -> file.toString().endsWith(".blob")).collect(Collectors.toSet());
     }
   }

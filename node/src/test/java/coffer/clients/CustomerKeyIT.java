@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import coffer.node.runtime.LiveFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -114,9 +115,9 @@ final class CustomerKeyIT {
     put("secret", Bytes.of(3, 100_000));
     var key = KEY.getBytes(StandardCharsets.US_ASCII);
     var raw = Base64.getDecoder().decode(KEY);
-    try (var files = Files.walk(server.data())) {
+    try (var files = LiveFolder.walk(server.data())) {
       for (var file : files.filter(Files::isRegularFile).toList()) {
-        var content = Files.readAllBytes(file);
+        var content = LiveFolder.read(file);
         assertFalse(Bytes.contains(content, key) || Bytes.contains(content, raw), file.toString());
       }
     }

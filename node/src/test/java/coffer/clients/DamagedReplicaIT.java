@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.runtime.Folders;
+import coffer.node.runtime.LiveFolder;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -87,7 +88,7 @@ final class DamagedReplicaIT {
   }
 
   private static List<Path> files(Path folder, String pattern) throws IOException {
-    try (var files = Files.walk(folder)) {
+    try (var files = LiveFolder.walk(folder)) {
       return files
           .filter(Files::isRegularFile)
           .filter(file -> file.getFileName().toString().matches(pattern))

@@ -10,6 +10,7 @@ import coffer.kms.rootkey.VitalFile;
 import coffer.node.config.DataFolder;
 import coffer.node.config.StartException;
 import coffer.node.runtime.Folders;
+import coffer.node.runtime.LiveFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,7 +89,7 @@ final class DriveAccidentsIT {
   private Map<Path, Long> times(String... folders) throws IOException {
     var times = new HashMap<Path, Long>();
     for (var folder : folders) {
-      try (var files = Files.walk(root.resolve(folder))) {
+      try (var files = LiveFolder.walk(root.resolve(folder))) {
         files.forEach(file -> times.put(file, file.toFile().lastModified()));
       }
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.runtime.LiveFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -347,13 +348,12 @@ final class EncryptionIT {
                 .destinationBucket(bucket)
                 .destinationKey("copy"));
     var needle = canary.getBytes(StandardCharsets.US_ASCII);
-    try (var files = Files.walk(server.data())) {
+    try (var files = LiveFolder.walk(server.data())) {
       for (var file : files.filter(Files::isRegularFile).toList()) {
-        assertFalse(Bytes.contains(Files.readAllBytes(file), needle), file + " holds plaintext");
+        assertFalse(Bytes.contains(LiveFolder.read(file), needle), file + " holds plaintext");
         assertFalse(
             Bytes.contains(
-                    Files.readAllBytes(file),
-                    StartedServer.SECRET.getBytes(StandardCharsets.US_ASCII))
+                    LiveFolder.read(file), StartedServer.SECRET.getBytes(StandardCharsets.US_ASCII))
                 && !file.getFileName().toString().contains("credentials"),
             file + " holds the secret access key");
       }
@@ -391,7 +391,7 @@ final class EncryptionIT {
 
   private String auditLog() throws IOException {
     var all = new StringBuilder();
-    try (var files = Files.walk(server.data())) {
+    try (var files = LiveFolder.walk(server.data())) {
       for (var file : files.filter(f -> f.getFileName().toString().startsWith("audit")).toList()) {
         if (Files.isRegularFile(file)) {
           all.append(Files.readString(file));

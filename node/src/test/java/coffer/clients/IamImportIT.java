@@ -13,6 +13,7 @@ import coffer.node.client.SignedClient;
 import coffer.node.importer.iam.IamImport;
 import coffer.node.importer.iam.RecordedReport;
 import coffer.node.importer.iam.SampleExport;
+import coffer.node.runtime.LiveFolder;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -71,10 +72,11 @@ final class IamImportIT {
       server.stop();
       assertTrue(Files.readString(server.data().resolve("audit.log")).contains("ImportAccessKey"));
       assertFalse(server.output().toString().contains(SampleExport.SECRET));
-      try (var files = Files.walk(server.data())) {
+      try (var files = LiveFolder.walk(server.data())) {
         for (var file : files.filter(Files::isRegularFile).toList()) {
           assertFalse(
-              Files.readString(file, ISO_8859_1).contains(SampleExport.SECRET), file::toString);
+              new String(LiveFolder.read(file), ISO_8859_1).contains(SampleExport.SECRET),
+              file::toString);
         }
       }
     }

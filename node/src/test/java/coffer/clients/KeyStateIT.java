@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.cluster.status.StatusPage;
+import coffer.node.runtime.LiveFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -82,7 +83,7 @@ final class KeyStateIT {
   private static List<Path> filesWith(String regex) throws IOException {
     var pattern = Pattern.compile(regex);
     var found = new ArrayList<Path>();
-    try (var files = Files.walk(folder.resolve("store"))) {
+    try (var files = LiveFolder.walk(folder.resolve("store"))) {
       // Closing any descriptor of a lock file would release the lock of the embedded node.
       for (var file :
           files

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.runtime.LiveFolder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -361,7 +362,7 @@ final class LifecycleIT {
 
   /** Bytes in the files of the chunk store. */
   private long chunkBytes() throws Exception {
-    try (var files = Files.walk(server.data().resolve("chunks"))) {
+    try (var files = LiveFolder.walk(server.data().resolve("chunks"))) {
       return files.filter(Files::isRegularFile).mapToLong(LifecycleIT::size).sum();
     }
   }

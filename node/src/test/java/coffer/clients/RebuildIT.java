@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.cluster.status.StatusPage;
+import coffer.node.runtime.LiveFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -114,7 +115,7 @@ final class RebuildIT {
   }
 
   private static List<String> codes(Path drive) {
-    try (var files = Files.walk(drive.resolve("chunks/blobs"))) {
+    try (var files = LiveFolder.walk(drive.resolve("chunks/blobs"))) {
       return files
           .map(file -> PIECE.matcher(String.valueOf(file.getFileName())))
           .filter(Matcher::matches)

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.admin.AdminException;
 import coffer.node.rekey.RekeyEvent;
 import coffer.node.rekey.RekeyRoutes;
+import coffer.node.runtime.LiveFolder;
 import coffer.store.text.XmlElement;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -305,7 +306,7 @@ final class RekeyIT {
   }
 
   private List<Path> blobFiles() throws IOException {
-    try (var files = Files.walk(server.data().resolve("chunks/blobs"))) {
+    try (var files = LiveFolder.walk(server.data().resolve("chunks/blobs"))) {
       return files.filter(file -> file.toString().endsWith(".blob")).toList();
     }
   }

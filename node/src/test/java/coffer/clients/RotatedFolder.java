@@ -9,6 +9,7 @@ import coffer.node.cluster.rotation.KeyReplacement;
 import coffer.node.cluster.rotation.KeyStatus;
 import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
+import coffer.node.runtime.LiveFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,10 +55,10 @@ record RotatedFolder(Path data) {
   /** The wrapped secrets in any file but those of objects, as a thief would look for them. */
   Set<String> secrets() throws IOException {
     var found = new HashSet<String>();
-    try (var files = Files.walk(data)) {
+    try (var files = LiveFolder.walk(data)) {
       for (var file : files.filter(Files::isRegularFile).toList()) {
         if (!file.startsWith(data.resolve("chunks"))) {
-          var content = new String(Files.readAllBytes(file), ISO_8859_1);
+          var content = new String(LiveFolder.read(file), ISO_8859_1);
           SECRET.matcher(content).results().forEach(secret -> found.add(secret.group(1)));
         }
       }

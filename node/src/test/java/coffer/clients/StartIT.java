@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.config.DataFolder;
 import coffer.node.config.StartException;
+import coffer.node.runtime.LiveFolder;
 import coffer.node.runtime.mark.StoredVersion;
 import coffer.node.runtime.mark.TwoSlotFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
@@ -49,10 +51,14 @@ final class StartIT {
   @Test
   void dataFolderIsOwnerOnlyAndVersioned() throws Exception {
     try (var server = StartedServer.start("--tls")) {
-      try (var files = Files.walk(server.data())) {
+      try (var files = LiveFolder.walk(server.data())) {
         for (var file : files.toList()) {
-          var mode = PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
-          assertTrue(mode.endsWith("------"), file + " " + mode);
+          try {
+            var mode = PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
+            assertTrue(mode.endsWith("------"), file + " " + mode);
+          } catch (NoSuchFileException _) {
+            // The node has renamed or deleted a temporary file since it was listed.
+          }
         }
       }
       server.stop();
@@ -75,7 +81,7 @@ final class StartIT {
 
   private static List<Path> marks(Path data) throws IOException {
     var names = Set.of("identity", "root-key", "root-key.check", "ca.key", "format", "watermark");
-    try (var files = Files.walk(data)) {
+    try (var files = LiveFolder.walk(data)) {
       var found =
           files
               .filter(
@@ -116,7 +122,7 @@ final class StartIT {
 
   private static Map<Path, String> contents(Path data) throws Exception {
     var contents = new TreeMap<Path, String>();
-    try (var files = Files.walk(data)) {
+    try (var files = LiveFolder.walk(data)) {
       for (var file : files.toList()) {
         var bytes = Files.isDirectory(file) ? new byte[0] : Files.readAllBytes(file);
         var hash = MessageDigest.getInstance("SHA-256").digest(bytes);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.runtime.LiveFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.attribute.FileTime;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 final class MirrorCheckTest extends MirrorsFixture {
   /** Flips a bit in the mirror's files of one kind, and keeps their times. */
   private void rot(String kind) throws IOException {
-    try (var files = Files.walk(mirror(1))) {
+    try (var files = LiveFolder.walk(mirror(1))) {
       for (var file : files.filter(each -> each.toString().matches(".*" + kind)).toList()) {
         var time = Files.getLastModifiedTime(file);
         var bytes = Files.readAllBytes(file);

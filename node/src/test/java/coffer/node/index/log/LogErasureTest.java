@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.runtime.LiveFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,9 +21,9 @@ final class LogErasureTest {
   @TempDir private Path folder;
 
   private static boolean holdsSecret(TestCluster.Member member) throws IOException {
-    try (var files = Files.walk(member.directory)) {
+    try (var files = LiveFolder.walk(member.directory)) {
       for (var file : files.filter(Files::isRegularFile).toList()) {
-        if (Files.readString(file, StandardCharsets.ISO_8859_1).contains("SECRET")) {
+        if (new String(LiveFolder.read(file), StandardCharsets.ISO_8859_1).contains("SECRET")) {
           return true;
         }
       }

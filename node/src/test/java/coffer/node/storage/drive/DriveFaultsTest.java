@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import coffer.node.peer.placement.PieceId;
 import coffer.node.runtime.Folders;
+import coffer.node.runtime.LiveFolder;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.ChunkStoreException.Kind;
 import coffer.node.storage.drive.DriveStatus.State;
@@ -93,7 +94,7 @@ final class DriveFaultsTest extends DrivesFixture {
     store.closed.join();
 
     assertEquals("it belongs to node " + "b".repeat(32), status("b").reason());
-    try (var files = Files.walk(path("b"))) {
+    try (var files = LiveFolder.walk(path("b"))) {
       assertEquals(
           Set.of(
               path("b/drive"),

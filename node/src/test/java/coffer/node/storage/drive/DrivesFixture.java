@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.kms.stage.Reason;
 import coffer.node.peer.placement.Code;
 import coffer.node.peer.placement.PieceId;
+import coffer.node.runtime.LiveFolder;
 import coffer.node.runtime.pace.Throttle;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.BlobWriter;
@@ -250,7 +251,7 @@ abstract class DrivesFixture {
 
   /** Changes a byte of a piece's file: the first is in its chunk, the last in its footer. */
   void damage(String piece, String drive, boolean footer) throws IOException {
-    try (var files = Files.walk(path(drive))) {
+    try (var files = LiveFolder.walk(path(drive))) {
       var file = files.filter(each -> each.endsWith(piece + ".blob")).findAny().orElseThrow();
       var bytes = Files.readAllBytes(file);
       bytes[footer ? bytes.length - 1 : 0] ^= 1;

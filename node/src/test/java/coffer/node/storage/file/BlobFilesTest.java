@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.runtime.Folders;
+import coffer.node.runtime.LiveFolder;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.BlobId.Lane;
 import coffer.node.storage.BlobStore;
@@ -288,7 +289,7 @@ final class BlobFilesTest {
   }
 
   private Path file(BlobId blob) throws IOException {
-    try (var all = Files.walk(folder.resolve("blobs"))) {
+    try (var all = LiveFolder.walk(folder.resolve("blobs"))) {
       return all.filter(file -> file.getFileName().toString().startsWith(blob.hex()))
           .findFirst()
           .orElseThrow();

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.node.index.log.LogDisk;
 import coffer.node.index.log.ReplicatedLogs;
 import coffer.node.index.log.TestCluster;
+import coffer.node.runtime.LiveFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -169,7 +170,7 @@ final class FlushedAppendsTest {
   }
 
   private boolean isOnDisk(String text) {
-    try (var files = Files.walk(folder)) {
+    try (var files = LiveFolder.walk(folder)) {
       for (var file : files.filter(one -> one.toFile().getName().startsWith("log_")).toList()) {
         try (var segment = Files.newInputStream(file)) {
           if (new String(segment.readNBytes(SEGMENT_BYTES), StandardCharsets.ISO_8859_1)
