@@ -49,7 +49,10 @@ final class FollowerProgress {
 
   LeaderState watch(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
     infos.put(new Id(division.getGroup().getGroupId(), follower.getId()), follower);
-    return new Watched(division, leader);
+    var heartbeats =
+        new BriefHeartbeats(
+            peer -> division.getRaftConf().getPeer(peer, RaftPeerRole.FOLLOWER) != null);
+    return new Watched(division, leader, heartbeats);
   }
 
   private static Method catchUp() {
@@ -84,7 +87,9 @@ final class FollowerProgress {
     }
   }
 
-  private record Watched(RaftServer.Division division, LeaderState leader) implements LeaderState {
+  private record Watched(
+      RaftServer.Division division, LeaderState leader, BriefHeartbeats heartbeats)
+      implements LeaderState {
 
     @Override
     public AppendEntriesRequestProto newAppendEntriesRequestProto(
@@ -96,7 +101,8 @@ final class FollowerProgress {
           throw new IllegalStateException(e);
         }
       }
-      return leader.newAppendEntriesRequestProto(follower, entries, previous, call);
+      return heartbeats.shorten(
+          leader.newAppendEntriesRequestProto(follower, entries, previous, call));
     }
 
     private boolean isMember(FollowerInfo follower) {
