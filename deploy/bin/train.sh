@@ -2,7 +2,7 @@
 
 # train CACHE: runs a lone node and the first two of a cluster for a moment, with some requests where curl is at hand.
 # The two have drives for an erasure code, and the first serves HTTPS, as nodes in production do.
-# The JVM that was the lone one and the cluster's first keeps its classes, linked, and what it has learnt about its
+# The JVM that runs all three keeps its classes, linked, and what it has learnt about its
 # methods in the file, and later starts take half the time. Without the file everything works as well. If it fails, it says
 # what the nodes said last.
 train() (
@@ -16,18 +16,18 @@ train() (
   port=$((20000 + RANDOM % 10000))
 
   (node "${untrained[@]}" init --data "$scratch/1" --cluster-host 127.0.0.1 --cluster-port $port > "$scratch/init") || exit
-  main=coffer.node.Training node -XX:AOTCacheOutput="$cache.new" "${trained[@]}" "$scratch/lone" \
-    serve --data "$scratch/1" --drive "$scratch/1b" --port 0 --tls > "$scratch/1.out" &
-  first=$!
-  await_ready "$scratch/1.out" $first || exit
-  # Its learning is not kept, but ciphers are slow without the second compiler.
-  COFFER_JOIN_TOKEN=$(sed -n 's/^token //p' "$scratch/init") \
-    node -Dcoffer.warming-rounds=0 serve --data "$scratch/2" --drive "$scratch/2b" --port 0 --cluster-host 127.0.0.1 --cluster-port $((port + 10)) \
-    --join 127.0.0.1:$port --cluster-id "$(sed -n 's/^cluster //p' "$scratch/init")" > "$scratch/2.out" &
-  await_ready "$scratch/2.out" $! &&
-    { ask "$scratch" "$(url "$scratch/1.out")" "$(url "$scratch/2.out")" > /dev/null || echo "prepare: the training is incomplete: $(grep -m 1 ^curl: "$scratch/errors")" >&3; }
-  kill -TERM $first
-  wait $first && mv -f "$cache.new" "$cache"
+  touch "$scratch/running"
+  COFFER_JOIN_TOKEN=$(sed -n 's/^token //p' "$scratch/init") main=coffer.node.Training \
+    node -XX:AOTCacheOutput="$cache.new" "${trained[@]}" "$scratch/running" "$scratch/lone" \
+    --data "$scratch/2" --drive "$scratch/2b" --port 0 --cluster-host 127.0.0.1 --cluster-port $((port + 10)) \
+    --join 127.0.0.1:$port --cluster-id "$(sed -n 's/^cluster //p' "$scratch/init")" \
+    serve --data "$scratch/1" --drive "$scratch/1b" --port 0 --tls > "$scratch/out" &
+  nodes=$!
+  await_joined "$scratch/out" $nodes || exit
+  ask "$scratch" "$(url ready "$scratch/out")" "$(url joined "$scratch/out")" > /dev/null ||
+    echo "prepare: the training is incomplete: $(grep -m 1 ^curl: "$scratch/errors")" >&3
+  rm "$scratch/running"
+  wait $nodes && mv -f "$cache.new" "$cache"
 )
 
 # In place of the shell: for subshells. [main=CLASS] node [JVM OPTION...] ARGUMENT...
@@ -40,10 +40,10 @@ node() {
   exec "$java_home/bin/java" "${jvm_options[@]}" ${options[@]+"${options[@]}"} -cp "$(class_path)" "${main:-coffer.node.Main}" "$@"
 }
 
-await_ready() {
+await_joined() {
   local _
-  for _ in {1..1200}; do
-    ! grep -qs '^coffer ready' "$1" || return 0
+  for _ in {1..2400}; do
+    ! grep -qs '^coffer joined' "$1" || return 0
     kill -0 "$2" || return 1
     sleep 0.1
   done
@@ -51,7 +51,7 @@ await_ready() {
 }
 
 url() {
-  sed -n 's/^coffer ready //p' "$1"
+  sed -n "s/^coffer $1 //p" "$2"
 }
 
 # ask FOLDER URL...: sends each node what clients and health checks usually do, and fails if a request does.
