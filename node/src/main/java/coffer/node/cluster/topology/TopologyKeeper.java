@@ -59,11 +59,11 @@ public final class TopologyKeeper {
             workers.every(
                 PAUSE,
                 "checking the replicas of the region",
-                () -> check("region", region, members::all)),
+                checks("region", region, members::all)),
             workers.every(
                 PAUSE,
                 "checking the replicas of the zone",
-                () -> check("zone", zone, () -> members.ofZone(members.self().zone()))));
+                checks("zone", zone, () -> members.ofZone(members.self().zone()))));
     both.forEach(Worker::quietly);
     return () -> both.forEach(Worker::wake);
   }
@@ -75,13 +75,23 @@ public final class TopologyKeeper {
         .toList();
   }
 
-  private void check(String name, ReplicatedLog log, Supplier<List<Member>> nodes) {
-    if (log.leadership().leader() && members.all().contains(members.self())) {
-      var now = log.members();
-      choice
-          .next(members.self(), now, answering(nodes.get()), log.silences())
-          .ifPresent(wished -> change(name, log, now, wished));
-    }
+  private Workers.Task checks(String name, ReplicatedLog log, Supplier<List<Member>> nodes) {
+    var arrivals = new Arrivals(System::nanoTime);
+    return () -> {
+      if (log.leadership().leader() && members.all().contains(members.self())) {
+        var present = nodes.get();
+        if (!arrivals.areExpected(present)) {
+          check(name, log, present);
+        }
+      }
+    };
+  }
+
+  private void check(String name, ReplicatedLog log, List<Member> nodes) {
+    var now = log.members();
+    choice
+        .next(members.self(), now, answering(nodes), log.silences())
+        .ifPresent(wished -> change(name, log, now, wished));
   }
 
   private void change(String name, ReplicatedLog log, LogMembers now, LogMembers wished) {

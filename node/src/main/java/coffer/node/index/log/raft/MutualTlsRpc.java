@@ -17,6 +17,7 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.thirdparty.io.netty.buffer.ByteBufAllocator;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.ClientAuth;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.IdentityCipherSuiteFilter;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.JdkSslContext;
@@ -57,6 +58,9 @@ public final class MutualTlsRpc implements RpcType {
 
     @Override
     public GrpcServices newRaftServerRpc(RaftServer server) {
+      // With its first engine, Netty loads hundreds of BouncyCastle's classes. That must not wait
+      // for the first connection, whose leader expects an answer within seconds.
+      sslContext(/* client= */ false).newEngine(ByteBufAllocator.DEFAULT);
       var rpc =
           GrpcServicesImpl.newBuilder()
               .setServer(AddresseeCheck.around(gates.around(server)))
