@@ -43,23 +43,28 @@ public final class LocalLab implements Lab, AutoCloseable {
     "-Dcoffer.warming-rounds=0",
     // By default a node begins by compiling all that was busy when its cache was trained.
     "-XX:+UnlockDiagnosticVMOptions",
-    "-XX:-AOTReplayTraining"
+    "-XX:-AOTReplayTraining",
+    // The second compiler takes only very busy code, and no profile is collected for it.
+    // The launcher's options still put the ciphers first.
+    "-XX:-C1UpdateMethodData",
+    "-XX:CICompilerCount=6",
+    "-XX:Tier4InvocationThreshold=50000",
+    "-XX:Tier4MinInvocationThreshold=6000",
+    "-XX:Tier4CompileThreshold=150000",
+    "-XX:Tier4BackEdgeThreshold=1000000",
+    // All nodes map the ahead-of-time cache at one address, and so share its pages.
+    "-XX:ArchiveRelocationMode=0"
   };
 
   /**
-   * These keep the compilers from code that runs only at the start. The launcher's options still
-   * put the ciphers first. The nodes of a cluster do without, as they would answer each other too
-   * slowly.
+   * These keep the first compiler from code that runs only at the start. The nodes of a cluster do
+   * without, as they would answer each other too slowly.
    */
   private static final String[] LONE_NODE_OPTIONS = {
     "-XX:CICompilerCount=2",
     "-XX:Tier3InvocationThreshold=1000",
     "-XX:Tier3MinInvocationThreshold=500",
-    "-XX:Tier3CompileThreshold=10000",
-    "-XX:Tier4InvocationThreshold=50000",
-    "-XX:Tier4MinInvocationThreshold=6000",
-    "-XX:Tier4CompileThreshold=150000",
-    "-XX:Tier4BackEdgeThreshold=1000000"
+    "-XX:Tier3CompileThreshold=10000"
   };
 
   private final Topology topology;
