@@ -180,6 +180,7 @@ tests:
       - { series: 'coffer_health_condition{job="coffer", instance="a", condition="BLOBS_DEGRADED", severity="warning"}', values: '18x130' }
       - { series: 'coffer_health_condition{job="coffer", instance="a", condition="BLOBS_MISPLACED", severity="warning"}', values: '0x100 7x29' }
       - { series: 'coffer_health_condition{job="coffer", instance="a", condition="SWEEP_PAUSED", severity="warning"}', values: '258x130' }
+      - { series: 'coffer_health_condition{job="coffer", instance="a", condition="INVARIANT_VIOLATED", severity="error"}', values: '1x130' }
       - { series: 'coffer_health_condition{job="coffer", instance="a", condition="BLOBS_UNKNOWN", severity="unknown"}', values: '1x130' }
       - { series: 'coffer_health_condition{job="coffer", instance="a", condition="LIFECYCLE_DAY_SHORTENED", severity="info"}', values: '1x130' }
       - { series: 'coffer_ready{job="coffer", instance="a"}', values: '1x130' }
@@ -193,6 +194,7 @@ tests:
           - { labels: '{alertname="CofferHealthWarning", condition="BLOBS_DEGRADED"}', value: 1 }
           - { labels: '{alertname="CofferHealthUnknown"}', value: 1 }
           - { labels: '{alertname="CofferSweepPaused"}', value: 1 }
+          - { labels: '{alertname="CofferInvariantViolated"}', value: 1 }
           - { labels: '{alertname="CofferNotReady", instance="b"}', value: 1 }
     alert_rule_test:
       - eval_time: 3m

@@ -46,9 +46,16 @@ groups:
           summary: '{{ $labels.job }} has lost blobs ({{ $value }})'
           description: Their objects cannot be read. "coffer check --data DIR" lists them; restore them from a backup.
 
+      - alert: CofferInvariantViolated
+        expr: max by (job) (coffer_health_condition{condition="INVARIANT_VIOLATED"}) > 0
+        labels: { severity: page }
+        annotations:
+          summary: A safety check of {{ $labels.job }} has stopped a write, move or deletion
+          description: '"coffer status" names the nodes. Save their logs, make a backup, and report the bug.'
+
       # Conditions that have an alert of their own are left out of the next two.
       - alert: CofferHealthError
-        expr: max by (job, condition) (coffer_health_condition{severity="error", condition!~"BLOBS_LOST|QUORUM_LOST"}) > 0
+        expr: max by (job, condition) (coffer_health_condition{severity="error", condition!~"BLOBS_LOST|QUORUM_LOST|INVARIANT_VIOLATED"}) > 0
         for: 5m
         labels: { severity: page }
         annotations:

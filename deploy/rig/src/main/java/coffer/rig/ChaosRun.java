@@ -156,7 +156,7 @@ final class ChaosRun {
         findings.addAll(events.get().judge(healing));
       }
       findings.add(replicas());
-      findings.add(Finding.of("nodes stop on SIGTERM", "within 30 s", cluster.hungStops()));
+      findings.addAll(ofNodes(cluster));
       findings.add(Finding.of("every call ends", options.clients() + " clients", failed));
       return new Verdict(
           new Verdict.Facts(
@@ -183,6 +183,17 @@ final class ChaosRun {
         events.get().close();
       }
     }
+  }
+
+  /** Judges how the nodes have stopped, and what their own checks have found. */
+  static List<Finding> ofNodes(ClusterUnderTest cluster) throws IOException {
+    var name = "no node finds an invariant violated";
+    return List.of(
+        Finding.of("nodes stop on SIGTERM", "within 30 s", cluster.hungStops()),
+        cluster
+            .violations()
+            .map(lines -> Finding.of(name, "searched the logs", lines))
+            .orElseGet(() -> Finding.notChecked(name, "unknown for an external cluster")));
   }
 
   private boolean awaitHealed() throws InterruptedException {

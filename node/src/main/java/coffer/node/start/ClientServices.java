@@ -34,6 +34,7 @@ import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.config.StoreDefaults;
 import coffer.node.folder.mirror.Mirrors;
+import coffer.node.index.GroupBlobLists;
 import coffer.node.index.erasure.Eraser;
 import coffer.node.index.quota.QuotaMetrics;
 import coffer.node.object.Reencryptor;
@@ -44,6 +45,7 @@ import coffer.node.object.dependents.KeyDependents;
 import coffer.node.object.dependents.PendingDeletions;
 import coffer.node.object.filesystem.ServedFolders;
 import coffer.node.object.hold.ReadHolds;
+import coffer.node.object.lifecycle.GarbageCheck;
 import coffer.node.object.lifecycle.Housekeeping;
 import coffer.node.object.lifecycle.LockedObjectKeys;
 import coffer.node.object.lifecycle.Recoding;
@@ -438,7 +440,10 @@ final class ClientServices {
             accounts,
             bucket -> index.leads(Scope.of(bucket).id()) && access.permits(bucket),
             held,
-            NodeHolds.start(reads, base, housekeeping, metrics),
+            new GarbageCheck(
+                NodeHolds.start(reads, base, housekeeping, metrics),
+                GroupBlobLists.of(base.index()),
+                base.disk().violations()),
             base.others().isEmpty(),
             settings.lifecycle(),
             base.time(),

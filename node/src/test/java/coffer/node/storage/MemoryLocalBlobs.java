@@ -53,10 +53,16 @@ public final class MemoryLocalBlobs implements LocalBlobs {
   public volatile List<String> fullDrives = List.of();
   public final List<Runnable> serviceListeners = new CopyOnWriteArrayList<>();
   private final SecureRandom random = new SecureRandom();
+  private final Violations violations = new Violations();
   private final Clock clock;
 
   public MemoryLocalBlobs(Clock clock) {
     this.clock = clock;
+  }
+
+  @Override
+  public Violations violations() {
+    return violations;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package coffer.lab.cluster;
 
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,6 +57,11 @@ public interface ClusterUnderTest extends AutoCloseable {
   /** Returns a line for each time that a node without a fault did not stop, and was killed. */
   default List<String> hungStops() {
     return List.of();
+  }
+
+  /** Returns lines in which nodes have logged a violated invariant; empty without their logs. */
+  default Optional<List<String>> violations() throws IOException {
+    return Optional.empty();
   }
 
   @Override

@@ -291,6 +291,11 @@ public final class LocalCluster implements ClusterUnderTest {
   }
 
   @Override
+  public Optional<List<String>> violations() throws IOException {
+    return Optional.of(new NodeLogs(settings.folder().resolve("logs")).violations());
+  }
+
+  @Override
   public List<String> hungStops() {
     return List.copyOf(hungStops);
   }

@@ -1,6 +1,7 @@
 package coffer.lab.cluster;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,11 +34,19 @@ record NodeLogs(Path folder) {
     return text.toString();
   }
 
+  /**
+   * Returns the first reports of violated invariants. Unlike the status, logs outlast a restart.
+   */
+  List<String> violations() throws IOException {
+    return lines("invariant violated: ");
+  }
+
   private List<String> lines(String word) throws IOException {
     var found = new ArrayList<String>();
     try (var files = Files.newDirectoryStream(folder, "*.log")) {
       for (var file : files) {
-        try (var lines = Files.lines(file)) {
+        // A node that was killed may have written half of a character.
+        try (var lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
           lines
               .filter(line -> line.contains(word))
               .map(line -> file.getFileName() + ": " + line)

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,5 +29,14 @@ final class NodeLogsTest {
                 + " was abandoned",
             "the rows of region differ"),
         logs.explain(List.of(finding, "the rows of region differ")));
+  }
+
+  @Test
+  void violationIsFoundBehindHalfOfACharacter(@TempDir Path logs) throws IOException {
+    var log = Files.write(logs.resolve("a.log"), new byte[] {(byte) 0xc3, '\n'});
+    assertEquals(List.of(), new NodeLogs(logs).violations());
+    var line = "ERROR invariant violated: MOVE_KEEPS_PIECE: piece 1";
+    Files.writeString(log, line, StandardOpenOption.APPEND);
+    assertEquals(List.of("a.log: " + line), new NodeLogs(logs).violations());
   }
 }

@@ -11,6 +11,7 @@ import coffer.node.peer.partition.Catalogue;
 import coffer.node.peer.partition.MemoryCatalogue;
 import coffer.node.runtime.pace.Work;
 import coffer.node.runtime.scrub.ScrubProgress;
+import coffer.node.storage.Invariant;
 import coffer.node.storage.repair.Scrub;
 import java.time.Duration;
 import java.time.Instant;
@@ -82,7 +83,8 @@ final class BackgroundWork implements AutoCloseable {
                 slowest.map(pass -> scrubbing(Kind.INDEX_SCRUB, pass, ofBlobs.pass().isEmpty())))
             .flatMap(Optional::stream)
             .toList(),
-        ofBlobs.behind() || ofRows.stream().anyMatch(ScrubProgress::behind));
+        ofBlobs.behind() || ofRows.stream().anyMatch(ScrubProgress::behind),
+        parts.disk().violations().invariants().stream().map(Invariant::name).toList());
   }
 
   /**

@@ -30,6 +30,10 @@ public enum ConditionKind {
       Severity.ERROR,
       "Do not erase these nodes. Choose the side to keep: see \"Diverged replicas\" in"
           + " docs/operate/recovery.md."),
+  INVARIANT_VIOLATED(
+      Severity.ERROR,
+      "Save the logs of these nodes, make a backup, and report the bug: see \"A violated"
+          + " invariant\" in docs/operate/recovery.md."),
   LOG_STOPPED(
       Severity.ERROR,
       "Look for a full or failing disk in the node's log. The node restarts itself when the disk"

@@ -16,6 +16,7 @@ final class NodeConditions {
     return Stream.of(
             presence(reports),
             overload(reports),
+            violations(reports),
             disks(reports),
             certificates(reports),
             upkeep(reports),
@@ -79,6 +80,22 @@ final class NodeConditions {
             .filter(other -> other.zone().equals(node.zone()) && reports.answers(other.nodeId()))
             .count();
     return reports.of(node).map(NodeStatus::zoneMembers).filter(up -> up < answering).isPresent();
+  }
+
+  private static Stream<Condition> violations(Reports reports) {
+    var nodes = reports.whose(status -> !status.background().violatedInvariants().isEmpty());
+    var invariants =
+        nodes.stream()
+            .flatMap(node -> reports.of(node).stream())
+            .flatMap(status -> status.background().violatedInvariants().stream())
+            .distinct()
+            .toList();
+    return about(
+        ConditionKind.INVARIANT_VIOLATED,
+        nodes,
+        "A safety check has stopped a write, move or deletion on %s: "
+            + String.join(", ", invariants)
+            + ".");
   }
 
   private static Stream<Condition> disks(Reports reports) {

@@ -8,6 +8,7 @@ import coffer.node.storage.ReadTarget;
 import coffer.node.storage.ShardSums;
 import coffer.node.storage.Spool;
 import coffer.node.storage.StoredRange;
+import coffer.node.storage.Violations;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -156,6 +157,14 @@ public interface LocalBlobs {
 
   /** Adds a listener for pieces that a move between drives found damaged. It must not block. */
   default void onDamage(Consumer<String> listener) {}
+
+  /**
+   * The node's record of violated invariants. A store that is not a node's whole storage has none,
+   * so its violations are only logged and refused.
+   */
+  default Violations violations() {
+    return new Violations();
+  }
 
   /** The blobs here. */
   Catalogue catalogue();

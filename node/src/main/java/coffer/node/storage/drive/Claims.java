@@ -201,6 +201,11 @@ final class Claims {
         .anyMatch(claim -> claim.piece.blobId().equals(id) || claim.piece.text().equals(id));
   }
 
+  /** Whether the claim is still open, and has been given this drive. */
+  synchronized boolean isHeldOn(Claim claim, Drive drive) {
+    return claim.endedAt == OPEN && drive.equals(claim.drive);
+  }
+
   /** Whether a piece is being written to the drive. */
   synchronized boolean isOn(Drive drive) {
     return busy.values().stream()

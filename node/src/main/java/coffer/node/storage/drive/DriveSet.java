@@ -3,6 +3,7 @@ package coffer.node.storage.drive;
 import coffer.kms.stage.Reason;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
+import coffer.node.storage.Violations;
 import coffer.node.storage.drive.DriveStatus.State;
 import coffer.worker.Worker;
 import java.time.Duration;
@@ -10,15 +11,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -30,12 +28,13 @@ import org.slf4j.LoggerFactory;
 final class DriveSet {
   private static final Logger LOG = LoggerFactory.getLogger(DriveSet.class);
 
-  private static final int URGENT_MAX = 4096;
-
   final DriveSetup setup;
   final DriveTimeouts timeouts;
   final Hardware hardware;
   final Claims claims;
+  final MoveChecks checks;
+  final Violations violations = new Violations();
+  final PendingMoves pending = new PendingMoves();
   final Searches searches = new Searches();
   final CrowdedDrives crowded = new CrowdedDrives();
 
@@ -43,20 +42,6 @@ final class DriveSet {
   final List<Runnable> serviceListeners = new CopyOnWriteArrayList<>();
   final List<Consumer<String>> correctionListeners = new CopyOnWriteArrayList<>();
   final List<Consumer<String>> damageListeners = new CopyOnWriteArrayList<>();
-
-  /**
-   * Whether a piece may be on two drives or share a drive with a sibling, so that the {@link
-   * Rebalancer} must make a pass. It starts as true, because a crash may have interrupted a move.
-   */
-  final AtomicBoolean untidy = new AtomicBoolean(true);
-
-  /**
-   * The blobs that the {@link Rebalancer} examines before its next pass, because siblings that
-   * share a drive may be separable now. Either a piece was just deleted, which frees a drive, or a
-   * move has failed and is to be retried. Blobs that do not fit into the queue are left to the
-   * pass.
-   */
-  final BlockingQueue<String> urgent = new ArrayBlockingQueue<>(URGENT_MAX);
 
   private volatile List<Drive> drives = List.of();
   private volatile DriveChoice<Drive> choice;
@@ -71,6 +56,7 @@ final class DriveSet {
     this.timeouts = timeouts;
     this.hardware = hardware;
     claims = new Claims(setup.clock().millis());
+    checks = new MoveChecks(setup.guard(), claims, violations);
     choice = new DriveChoice<>(List.of(), setup.standalone());
     clock =
         setup.workers().add("checking the drives for hangs", this::tick).retrying(timeouts.tick());
@@ -171,7 +157,7 @@ final class DriveSet {
       return;
     }
     if (ofService) {
-      untidy.set(true);
+      pending.requestPass();
       serviceListeners.forEach(DriveSet::tell);
     }
     changeListeners.forEach(DriveSet::tell);

@@ -14,6 +14,7 @@ import coffer.node.storage.ChunkStoreException.Kind;
 import coffer.node.storage.ReadTarget;
 import coffer.node.storage.ShardSums;
 import coffer.node.storage.StoredRange;
+import coffer.node.storage.Violations;
 import coffer.node.storage.disk.Disk;
 import coffer.node.storage.disk.FreeSpace;
 import coffer.node.storage.disk.LocalBlobs;
@@ -344,6 +345,11 @@ public final class Drives implements LocalBlobs, AutoCloseable {
   @Override
   public void onDamage(Consumer<String> listener) {
     set.damageListeners.add(listener);
+  }
+
+  @Override
+  public Violations violations() {
+    return set.violations;
   }
 
   @Override

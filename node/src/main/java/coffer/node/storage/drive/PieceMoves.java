@@ -149,7 +149,7 @@ final class PieceMoves {
     if (destinations.isEmpty()) {
       if (isBesideSibling(piece, from, places)) {
         // Another pass will find a drive once a surplus piece is deleted from it.
-        set.untidy.set(true);
+        set.pending.requestPass();
       }
       return Optional.of(Obstacle.NO_DRIVE);
     }
@@ -157,7 +157,9 @@ final class PieceMoves {
     boolean finished = false;
     try {
       var to = writer.awaitDrive();
+      set.checks.beforeMove(piece, to, places);
       read(from, held, bytes -> DriveSet.await(writer.append(bytes, bytes.length)));
+      set.checks.requireMovesAllowed();
       var finish =
           piece instanceof PieceId.Shard
               ? writer.finish(DriveSet.await(from.call(Manner.WORK, id, on -> on.sums(id))))
@@ -172,7 +174,7 @@ final class PieceMoves {
     } catch (RuntimeException failure) {
       var obstacle = obstacle(id, failure);
       if (obstacle == Obstacle.FAILURE && isBesideSibling(piece, from, places)) {
-        set.urgent.offer(piece.blobId());
+        set.pending.addUrgent(piece.blobId());
       }
       return Optional.of(obstacle);
     } finally {
@@ -226,9 +228,11 @@ final class PieceMoves {
     try {
       var kept = firstSound(spread, siblingsDrives(piece, places));
       if (kept.isPresent()) {
+        set.claims.stay(claim.get(), kept.get());
         DriveSet.await(set.searches.afterThose());
         for (var other : spread.holders().keySet()) {
-          if (!other.equals(kept.get()) && kept.get().equals(kept.get().drive.open())) {
+          if (!other.equals(kept.get())) {
+            set.checks.beforeDeletion(claim.get(), kept.get(), List.of(other));
             // This wait must not be interrupted. If the claim ended first, a new writer could store
             // the piece on that drive, and the deletion would remove it.
             other.call(Manner.WORK, id, on -> on.delete(List.of(id))).join();

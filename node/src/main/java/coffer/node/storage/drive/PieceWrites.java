@@ -11,6 +11,7 @@ import coffer.node.storage.drive.Claims.Claim;
 import coffer.node.storage.drive.DriveStatus.State;
 import coffer.node.storage.drive.OpenDrive.Manner;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +22,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The choice of a drive for each piece that is written or moved. Only {@link #vacancies} blocks.
@@ -110,7 +110,11 @@ final class PieceWrites {
                           to,
                           Manner.WORK,
                           to.blobs.replace(piece.text(), OptionalLong.of(storedBytes)),
-                          () -> claim.isDeleted() ? remove(found, null) : remove(found, to));
+                          () ->
+                              orLeaveToPass(
+                                  claim.isDeleted()
+                                      ? removeEverywhere(found)
+                                      : removeDuplicates(claim, found, to)));
                     }));
   }
 
@@ -153,8 +157,9 @@ final class PieceWrites {
             to.blobs.replace(id, storedBytes),
             () ->
                 claim.isBlobDeleted()
-                    ? remove(found, null)
-                    : remove(found, to).thenCompose(_ -> removeTwins(found, to, surplus)))
+                    ? orLeaveToPass(removeEverywhere(found))
+                    : orLeaveToPass(removeDuplicates(claim, found, to))
+                        .thenCompose(_ -> orLeaveToPass(removeTwins(claim, found, to, surplus))))
         : target(way, to, id, storedBytes);
   }
 
@@ -174,33 +179,46 @@ final class PieceWrites {
   }
 
   /**
-   * Deletes the piece from every drive that answered the lookup, except the kept one, if there is
-   * one. Drives that did not list the piece are included, because a lookup does not show an
-   * incomplete piece. Nothing is deleted if the kept drive has left service.
+   * Deletes the piece from every drive that answered the lookup, except the kept one. Drives that
+   * did not list the piece are included, because a lookup does not show an incomplete piece.
+   * Nothing is deleted unless the {@link MoveChecks} allow it.
    */
-  private CompletableFuture<Void> remove(Lookup found, @Nullable OpenDrive kept) {
-    var id = found.piece().text();
+  private CompletableFuture<Void> removeDuplicates(Claim claim, Lookup found, OpenDrive kept) {
+    var others =
+        found.found().keySet().stream().filter(store -> !store.drive.equals(kept.drive)).toList();
+    var confirmed =
+        found.holders().stream().anyMatch(others::contains)
+            ? set.searches.afterThose().thenCompose(_ -> set.checks.confirmHeld(claim.piece, kept))
+            : CompletableFuture.<Void>completedFuture(null);
+    return confirmed
+        .thenRun(() -> set.checks.beforeDeletion(claim, kept, others))
+        .thenCompose(_ -> remove(claim.piece, others));
+  }
+
+  /** Completes a deletion that was requested while the piece was being written. */
+  private CompletableFuture<Void> removeEverywhere(Lookup found) {
     var unseen =
-        found.holders().stream().allMatch(holder -> holder.equals(kept))
+        found.holders().isEmpty()
             ? CompletableFuture.<Void>completedFuture(null)
             : set.searches.afterThose();
-    return unseen
-        .thenCompose(
-            _ -> {
-              if (kept != null && !kept.equals(kept.drive.open())) {
-                throw new ChunkStoreException(Kind.CLOSED, kept.drive + " is out of service");
-              }
-              return CompletableFuture.allOf(
-                  found.found().keySet().stream()
-                      .filter(drive -> !drive.equals(kept))
-                      .map(drive -> drive.call(Manner.WORK, id, on -> on.delete(List.of(id))))
-                      .toArray(CompletableFuture<?>[]::new));
-            })
-        .exceptionally(
-            _ -> {
-              set.untidy.set(true);
-              return null;
-            });
+    return unseen.thenCompose(_ -> remove(found.piece(), found.found().keySet()));
+  }
+
+  private static CompletableFuture<Void> remove(PieceId piece, Collection<OpenDrive> drives) {
+    var id = piece.text();
+    return CompletableFuture.allOf(
+        drives.stream()
+            .map(drive -> drive.call(Manner.WORK, id, on -> on.delete(List.of(id))))
+            .toArray(CompletableFuture<?>[]::new));
+  }
+
+  /** A deletion that fails does not fail the write, because the next pass finds what is left. */
+  private CompletableFuture<Void> orLeaveToPass(CompletableFuture<Void> deletion) {
+    return deletion.exceptionally(
+        _ -> {
+          set.pending.requestPass();
+          return null;
+        });
   }
 
   /**
@@ -209,14 +227,15 @@ final class PieceWrites {
    * its copies although they share one drive. A surplus shard holds other bytes than the new one
    * and must stay, so the {@link Rebalancer} watches it until it is gone or can move.
    */
-  private CompletableFuture<Void> removeTwins(Lookup found, OpenDrive drive, Set<String> surplus) {
+  private CompletableFuture<Void> removeTwins(
+      Claim claim, Lookup found, OpenDrive drive, Set<String> surplus) {
     if (found.piece() instanceof PieceId.Shard && !found.isFree(drive, Set.of())) {
       long siblings =
           found.found().getOrDefault(drive, List.of()).stream()
               .filter(held -> PieceId.parse(held.blobId()).isSiblingOf(found.piece()))
               .count();
       set.crowded.add(found.piece().blobId(), drive.drive.known().id(), (int) siblings + 1);
-      set.untidy.set(true);
+      set.pending.requestPass();
     }
     var twins =
         surplus.stream()
@@ -230,12 +249,9 @@ final class PieceWrites {
     }
     return set.searches
         .afterThose()
-        .thenCompose(_ -> drive.call(Manner.WORK, found.piece().text(), on -> on.delete(twins)))
-        .exceptionally(
-            _ -> {
-              set.untidy.set(true);
-              return null;
-            });
+        .thenCompose(_ -> set.checks.confirmHeld(claim.piece, drive))
+        .thenRun(() -> set.checks.beforeDeletion(claim, drive, List.of()))
+        .thenCompose(_ -> drive.call(Manner.WORK, found.piece().text(), on -> on.delete(twins)));
   }
 
   /**
@@ -248,7 +264,7 @@ final class PieceWrites {
     return set.askAll(
             drive -> drive.call(Manner.LOOKUP, piece.text(), local -> local.pieces(blob)),
             _ -> {
-              set.untidy.set(true);
+              set.pending.requestPass();
               return true;
             })
         .thenApply(found -> new Lookup(piece, found));
@@ -307,7 +323,7 @@ final class PieceWrites {
         .thenRun(
             () -> {
               if (!wholeBlobs) {
-                checked.stream().map(PieceId::blobOf).distinct().forEach(set.urgent::offer);
+                checked.stream().map(PieceId::blobOf).distinct().forEach(set.pending::addUrgent);
               }
             });
   }

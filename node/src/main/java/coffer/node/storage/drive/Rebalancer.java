@@ -12,7 +12,6 @@ import coffer.worker.Worker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -104,9 +103,8 @@ final class Rebalancer implements AutoCloseable {
    * several pieces, and the next pass may be hours away.
    */
   private void settleUrgent() throws InterruptedException {
-    var blobs = new LinkedHashSet<String>();
-    set.urgent.drainTo(blobs);
-    if (!set.untidy.get() || set.setup.guard().isFrozen()) {
+    var blobs = set.pending.takeUrgent();
+    if (set.checks.areMovesStopped()) {
       return;
     }
     var moves = new PieceMoves(set, writes, this::sheds);
@@ -117,7 +115,7 @@ final class Rebalancer implements AutoCloseable {
       }
     } catch (ChunkStoreException unanswered) {
       LOG.debug("some blobs are left to the next look: {}", Reason.of(unanswered));
-      blobs.forEach(set.urgent::offer);
+      blobs.forEach(set.pending::addUrgent);
     }
   }
 
@@ -132,11 +130,11 @@ final class Rebalancer implements AutoCloseable {
   private boolean isNeeded() {
     shedding.retainAll(set.all());
     onlyDamaged.removeIf(drive -> drive.state() != State.DRAINING);
-    boolean needed = set.untidy.get();
+    boolean needed = set.pending.isPassRequested();
     for (var open : set.inService()) {
       needed |= sheds(open.drive) || open.drive.known().role() != Role.ACTIVE;
     }
-    return needed && !set.setup.guard().isFrozen();
+    return needed && !set.checks.areMovesStopped();
   }
 
   private boolean sheds(Drive drive) {
@@ -154,7 +152,7 @@ final class Rebalancer implements AutoCloseable {
     try {
       return pass();
     } catch (RuntimeException failed) {
-      set.untidy.set(true);
+      set.pending.requestPass();
       boolean passing = OpenDrive.is(Kind.CLOSED, failed) || OpenDrive.is(Kind.BUSY, failed);
       if (!passing && !worker.isStopped()) {
         Worker.recordFailure(failed);
@@ -165,7 +163,7 @@ final class Rebalancer implements AutoCloseable {
   }
 
   private boolean pass() throws InterruptedException {
-    set.untidy.set(false);
+    set.pending.passBegins();
     set.crowded.passBegins();
     var roles = new HashMap<OpenDrive, Role>();
     set.inService().forEach(open -> roles.put(open, open.drive.known().role()));
@@ -187,7 +185,7 @@ final class Rebalancer implements AutoCloseable {
     }
     set.crowded.passEnded();
     if (moves.hasFailed() || !set.crowded.mostByDrive().isEmpty()) {
-      set.untidy.set(true);
+      set.pending.requestPass();
     }
     if (moves.moved() > 0) {
       LOG.info("moved {} between drives", Count.of(moves.moved(), "piece"));
@@ -202,6 +200,7 @@ final class Rebalancer implements AutoCloseable {
     var after = Optional.<String>empty();
     do {
       set.setup.throttle().take(0);
+      set.checks.requireMovesAllowed();
       var page = catalogue.spread(partition, after, PAGE);
       for (var piece : page) {
         if (!blob.isEmpty() && !piece.id().startsWith(PieceId.blobOf(blob.getFirst().id()))) {

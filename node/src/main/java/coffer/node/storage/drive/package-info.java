@@ -44,8 +44,11 @@
  *       PieceReads}). Lookups and the catalogue leave such a drive out, so their callers must ask
  *       {@link Drives#drivesAbsent} before they conclude that a piece is gone.
  *   <li>Once the drives are known to have two histories, new writes, moves and requests to delete
- *       are refused, and no pass begins ({@link DriveGuard}, W10a).
+ *       are refused, and a running pass deletes nothing more ({@link DriveGuard}, W10a).
  * </ol>
+ *
+ * <p>{@code MoveChecks} checks the third, fourth and fifth before each move and each deletion of a
+ * duplicate.
  *
  * <p>Begin with {@link Drives}, then {@code Drive} for the states of a drive and {@code
  * DriveList.start} for the start of a node. Writes go through {@code PieceWrites}, reads through

@@ -7,6 +7,7 @@ import coffer.node.peer.partition.Share;
 import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.Partitions;
 import coffer.node.runtime.Count;
+import coffer.node.storage.Invariant;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.worker.Worker;
 import java.time.Duration;
@@ -225,18 +226,20 @@ public final class Quarantine {
         partitions.add(partition);
       }
       if (due.size() >= CONFIRMED_AT_ONCE) {
-        deleted += delete(due, partitions, held);
+        deleted += delete(due, partitions, periodNow, held);
         due.clear();
         partitions.clear();
       }
     }
-    return deleted + delete(due, partitions, held);
+    return deleted + delete(due, partitions, periodNow, held);
   }
 
   /**
    * @param partitions those whose groups are among the blobs
+   * @param required the period by which the blobs were found to be due
    */
-  private long delete(List<String> due, List<Integer> partitions, BooleanSupplier held) {
+  private long delete(
+      List<String> due, List<Integer> partitions, Duration required, BooleanSupplier held) {
     if (due.isEmpty()) {
       return 0;
     }
@@ -260,11 +263,36 @@ public final class Quarantine {
           closed(unnamed.subList(from, Math.min(unnamed.size(), from + BATCH))).stream()
               .filter(blob -> index.find(blob).isEmpty())
               .toList();
+      batch.forEach(blob -> requireServed(blob, required));
       local.deleteAll(batch).toCompletableFuture().join();
       deleted += batch.size();
     }
     change(current -> current.without(due, partitions));
     return deleted;
+  }
+
+  /**
+   * The last check before a blob is deleted. It looks the blob up, whereas the sweep selects from
+   * the entries, so that one bug cannot pass both.
+   */
+  void requireServed(String blob, Duration required) {
+    var current = list;
+    var entry =
+        Optional.ofNullable(current.entries().get(blob))
+            .or(
+                () ->
+                    Optional.ofNullable(current.groups().get(Partitions.of(blob)))
+                        .filter(group -> LocalBlobs.millisOf(blob) <= group.cohort().newestMillis())
+                        .map(QuarantineList.Group::entry));
+    if (current.paused()
+        || entry.isEmpty()
+        || entry.get().time().plus(required).compareTo(current.time()) > 0) {
+      throw local
+          .violations()
+          .report(
+              Invariant.QUARANTINE_IS_SERVED,
+              "blob " + blob + " would be deleted before the end of its quarantine");
+    }
   }
 
   /** Returns the list as it is now. */

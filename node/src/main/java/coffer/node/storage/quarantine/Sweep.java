@@ -1,6 +1,7 @@
 package coffer.node.storage.quarantine;
 
 import coffer.node.runtime.clock.Intervals;
+import coffer.node.storage.Invariant;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -75,6 +76,9 @@ public final class Sweep {
 
   /** Compares the blobs with the index, if it is time to. Blocks, possibly for hours. */
   public void run() {
+    if (quarantine.local().violations().contains(Invariant.QUARANTINE_IS_SERVED)) {
+      return;
+    }
     var begun = steady.instant();
     if (drivesChanged.getAndSet(false)) {
       rule.drivesChanged();

@@ -6,8 +6,10 @@ import coffer.node.peer.partition.Difference;
 import coffer.node.peer.partition.Differences;
 import coffer.node.peer.partition.Share;
 import coffer.node.peer.placement.PieceId;
+import coffer.node.peer.placement.Slot;
 import coffer.node.runtime.Count;
 import coffer.node.runtime.clock.Intervals;
+import coffer.node.storage.Invariant;
 import coffer.node.storage.repair.Confirmation.Evidence;
 import java.time.Duration;
 import java.time.Instant;
@@ -84,6 +86,7 @@ final class Deletions {
     var begun = clock.instant();
     var share = Share.of(node.view());
     if (partitions.isEmpty()
+        || node.local().violations().contains(Invariant.SURPLUS_IS_REPLACED)
         || begun.isBefore(hopeful.get() ? earliest : next)
         || !mayDelete(share)
         || !node.list().complete()
@@ -168,7 +171,7 @@ final class Deletions {
         () -> {
           var going =
               confirmation.of(blobs, share.map(), Evidence::mayGo).stream()
-                  .flatMap(Deletions::going)
+                  .flatMap(blob -> going(blob, share))
                   .toList();
           if (!going.isEmpty() && mayDelete(share)) {
             node.local().delete(going).toCompletableFuture().join();
@@ -179,8 +182,24 @@ final class Deletions {
     return mayDelete(share);
   }
 
-  private static Stream<String> going(Evidence blob) {
-    return blob.surplus().stream().filter(blob::mayGo).map(PieceId::text);
+  private Stream<String> going(Evidence blob, Share share) {
+    var going = blob.surplus().stream().filter(blob::mayGo).toList();
+    for (var piece : going) {
+      var objection =
+          SurplusCheck.objection(
+              new Slot(piece, share.node().nodeId()),
+              own.isWithdrawn(piece),
+              share.map().slots(blob.found().blob().scope(), piece.blobId()),
+              blob.confirmed());
+      if (objection.isPresent()) {
+        throw node.local()
+            .violations()
+            .report(
+                Invariant.SURPLUS_IS_REPLACED,
+                "piece " + piece.text() + " would be deleted, but " + objection.get());
+      }
+    }
+    return going.stream().map(PieceId::text);
   }
 
   /** Number of deletions since the start. */

@@ -173,6 +173,10 @@ final class RepairHandler implements PeerHandler {
         : CompletableFuture.completedFuture(new Word(piece.text(), Optional.empty()));
   }
 
+  boolean isWithdrawn(PieceId piece) {
+    return withdrawn.contains(piece.text());
+  }
+
   /** Confirms none of these pieces while the work runs. For one thread. */
   void withdrawing(List<String> pieceIds, Runnable work) {
     withdrawn.addAll(pieceIds);

@@ -29,6 +29,8 @@
  *       coffer.node.storage.quarantine.Sweep} does.
  * </ol>
  *
+ * <p>{@code SurplusCheck} checks the third and fourth again before each deletion.
+ *
  * <p>Begin with {@link coffer.node.storage.repair.Healing}, then {@code Comparisons}, {@code
  * RepairPass} and {@code Repairs}. {@link coffer.node.storage.repair.Scrub} finds the damage that
  * no read meets.

@@ -246,4 +246,14 @@ final class ConditionsTest {
           kind.name());
     }
   }
+
+  @Test
+  void violatedInvariantIsAnErrorThatNamesIt() {
+    var json = "{\"activities\": [], \"scrubBehind\": false}".getBytes(StandardCharsets.UTF_8);
+    assertEquals(Background.NONE, StatusPage.parse(json, Background.class), "an earlier release");
+    cluster.node("b").background = new Background(List.of(), false, List.of("MOVE_KEEPS_PIECE"));
+    assertEquals(List.of("INVARIANT_VIOLATED 1"), cluster.conditions());
+    assertFalse(cluster.status().healthy());
+    assertTrue(StatusPage.text(cluster.status()).contains(": MOVE_KEEPS_PIECE."));
+  }
 }

@@ -1,6 +1,7 @@
 package coffer.node.storage.drive;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +13,7 @@ import coffer.node.storage.BlobId;
 import coffer.node.storage.BlobWriter;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
+import coffer.node.storage.Invariant;
 import coffer.node.storage.ShardSums;
 import coffer.node.storage.drive.DriveStatus.State;
 import coffer.worker.Workers;
@@ -56,6 +58,7 @@ abstract class DrivesFixture {
       new DriveTimeouts(LOOK, LOOK, Duration.ofSeconds(4), NEVER, NEVER, NEVER);
   Throttle throttle = Throttle.NONE;
   DriveGuard guard = DriveGuard.NONE;
+  List<Invariant> expectedViolations = List.of();
   boolean standalone = true;
   String node = NODE;
   private @Nullable Drives opened;
@@ -77,6 +80,9 @@ abstract class DrivesFixture {
     }
     system.terminate();
     system.getWhenTerminated().toCompletableFuture().join();
+    if (opened != null) {
+      assertEquals(expectedViolations, opened.violations().invariants());
+    }
   }
 
   Path path(String name) {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.node.peer.partition.ListedBlob;
 import coffer.node.peer.placement.Partitions;
 import coffer.node.peer.placement.Scope;
+import coffer.node.storage.Invariant;
 import coffer.node.storage.MemoryLocalBlobs;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.node.storage.quarantine.Quarantine.State;
@@ -383,5 +384,18 @@ final class QuarantineTest {
 
   private State state() {
     return kept.quarantine().state();
+  }
+
+  @Test
+  void deletionBeforeTheEndOfThePeriodIsAViolationThatStopsTheSweep() {
+    var blob = write(1).iterator().next();
+    var quarantine = kept.quarantine();
+    assertThrows(IllegalStateException.class, () -> quarantine.requireServed(blob, Duration.ZERO));
+    sweep();
+    assertThrows(IllegalStateException.class, () -> quarantine.requireServed(blob, DAY));
+    assertEquals(List.of(Invariant.QUARANTINE_IS_SERVED), disk.violations().invariants());
+    now = now.plus(DAY);
+    Sweep.inCluster(quarantine, Duration.ZERO, () -> false).run();
+    assertEquals(Set.of(blob), disk.blobs.keySet());
   }
 }

@@ -12,6 +12,7 @@ import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Slot;
 import coffer.node.runtime.pace.PaceLimits;
 import coffer.node.runtime.pace.Pacing;
+import coffer.node.storage.Invariant;
 import coffer.node.storage.ShardSums;
 import coffer.node.storage.quarantine.Quarantine;
 import coffer.node.storage.rebuild.SampleBlob;
@@ -410,5 +411,14 @@ final class LayoutRepairTest {
               .join();
       assertEquals(400, assertInstanceOf(PeerHandler.Answer.Refused.class, answer).status());
     }
+  }
+
+  @Test
+  void nodeWithAViolationDeletesNoSurplus() {
+    var blob = converted();
+    var _ = nodes.getFirst().disk.violations().report(Invariant.SURPLUS_IS_REPLACED, "a test");
+    cluster.settle();
+    assertEquals(7, cluster.held(blob).size());
+    assertEquals(0, progress(0).deleted());
   }
 }
