@@ -113,22 +113,28 @@ public final class LayoutBlobStore implements BlobStore {
         writes.begin(writers, map, scope, newId(map, scope, storedBytes, coding), storedBytes);
     // A single chunk is at hand until the end, and spares take it by themselves.
     if (storedBytes.orElse(Long.MAX_VALUE) <= CHUNK_BYTES && !(first instanceof CodedBlob)) {
-      return reporting(scope, first);
+      return reporting(scope, checked(map, scope, first));
     }
     return restarting(
         scope,
-        reporting(scope, first),
+        reporting(scope, checked(map, scope, first)),
         () -> {
           var now = view.map();
           minimum.require(local, now);
           var blobId = newId(now, scope, storedBytes, coding);
-          return reporting(scope, writes.copies(writers, now, scope, blobId, storedBytes));
+          return reporting(
+              scope, checked(now, scope, writes.copies(writers, now, scope, blobId, storedBytes)));
         });
   }
 
   /** Sets the listener that learns where each new blob was flushed; it must not block. */
   public void onPlaced(Consumer<PlacedBlob> listener) {
     placements = Optional.of(listener);
+  }
+
+  private QuorumWriter checked(ClusterMap map, Scope scope, QuorumWriter writer) {
+    var check = new QuorumCheck(scope.among(map.members()), minimum.spare(), local.violations());
+    return new ReportingWriter(writer, flushed -> check.require(writer.blobId(), flushed));
   }
 
   private QuorumWriter reporting(Scope scope, QuorumWriter writer) {
@@ -178,8 +184,8 @@ public final class LayoutBlobStore implements BlobStore {
     var length = OptionalLong.of(storedBytes);
     return restarting(
         scope,
-        writes.begin(writers, map, scope, blobId, length),
-        () -> writes.copies(writers, map, scope, blobId, length));
+        checked(map, scope, writes.begin(writers, map, scope, blobId, length)),
+        () -> checked(map, scope, writes.copies(writers, map, scope, blobId, length)));
   }
 
   private boolean isAlone(ClusterMap map, Scope scope) {

@@ -1,14 +1,37 @@
 package coffer.node.storage.coded;
 
 import coffer.node.storage.replica.QuorumWriter;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
-/** A writer that reports its flushed pieces before its caller learns that the blob is durable. */
-record ReportingWriter(QuorumWriter writer, Consumer<Flushed> report) implements QuorumWriter {
+/**
+ * A writer that reports its flushed pieces before its caller learns that the blob is durable. If
+ * the report throws, the blob fails without remains.
+ */
+final class ReportingWriter implements QuorumWriter {
+  private final QuorumWriter writer;
+  private final Consumer<Flushed> report;
+  private final CompletableFuture<Remains> refusal = new CompletableFuture<>();
+
+  ReportingWriter(QuorumWriter writer, Consumer<Flushed> report) {
+    this.writer = writer;
+    this.report = report;
+  }
+
   @Override
   public CompletionStage<Void> finish() {
-    return writer.finish().thenRun(() -> report.accept(flushed()));
+    return writer.finish().thenRun(this::reportFlushed);
+  }
+
+  private void reportFlushed() {
+    try {
+      report.accept(flushed());
+    } catch (RuntimeException refused) {
+      refusal.completeExceptionally(refused);
+      throw refused;
+    }
   }
 
   @Override
@@ -38,7 +61,7 @@ record ReportingWriter(QuorumWriter writer, Consumer<Flushed> report) implements
 
   @Override
   public CompletionStage<Remains> remains() {
-    return writer.remains();
+    return refusal.applyToEither(writer.remains(), Function.identity());
   }
 
   @Override
