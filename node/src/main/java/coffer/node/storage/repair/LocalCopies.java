@@ -121,6 +121,10 @@ public final class LocalCopies implements AutoCloseable {
     return damaged.blobIds();
   }
 
+  DamagedCopies damageList() {
+    return damaged;
+  }
+
   /** A damaged chunk of the blob's copy, if one is known. */
   public OptionalInt damagedChunk(String blobId) {
     return damaged.chunk(blobId);

@@ -9,7 +9,9 @@ import coffer.node.storage.repair.Tasks.Task;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.SequencedSet;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +27,10 @@ final class Outcomes {
   private final ComparisonSchedule schedule;
   private final InstantSource clock;
   private final Consumer<String> built;
+
+  /** The blobs that were logged as lost. Each retry finds that again, for each of their pieces. */
+  private final SequencedSet<String> loggedAsLost = new LinkedHashSet<>();
+
   private String lastWhy = "";
   private Instant quietUntil = Instant.MIN;
 
@@ -63,6 +69,9 @@ final class Outcomes {
 
   void built(PieceId piece, long bytes) {
     LOG.debug("built piece {}", piece.text());
+    synchronized (this) {
+      loggedAsLost.remove(piece.blobId());
+    }
     built.accept(piece.text());
     shortfall.copied(piece.text(), bytes);
   }
@@ -94,10 +103,18 @@ final class Outcomes {
   private void lost(PieceId piece, boolean first) {
     if (!first) {
       shortfall.passed(piece.text());
-    } else if (shortfall.failed(piece.text(), true)) {
+    } else if (shortfall.failed(piece.text(), true) && isNewlyLost(piece.blobId())) {
       LOG.warn("no node has a complete replica of blob {}, or enough shards", piece.blobId());
     }
     schedule.within(LOST_AGAIN);
+  }
+
+  private synchronized boolean isNewlyLost(String blobId) {
+    boolean added = loggedAsLost.add(blobId);
+    if (loggedAsLost.size() > Shortfall.NAMED_MAX) {
+      loggedAsLost.removeFirst();
+    }
+    return added;
   }
 
   private void later(PieceId piece, String why, Level level) {

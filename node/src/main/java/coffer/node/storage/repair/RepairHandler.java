@@ -7,6 +7,7 @@ import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Scope;
 import coffer.node.storage.BlobId;
+import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ShardSums;
 import coffer.node.storage.disk.LocalBlobs;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
@@ -41,6 +43,11 @@ final class RepairHandler implements PeerHandler {
   static final int PIECES_MAX = 256;
 
   private static final int READS_AT_ONCE = 16;
+
+  /**
+   * The chunks after which one question starts to read no further piece, so that it ends in time.
+   */
+  private static final int CHUNKS_READ_MAX = 1024;
 
   private final LocalBlobs local;
   private final ClusterView view;
@@ -137,31 +144,53 @@ final class RepairHandler implements PeerHandler {
             .filter(piece -> !withdrawn.contains(piece.text()))
             .toList();
     var words = new ConcurrentLinkedQueue<Word>();
+    var chunksRead = new AtomicLong();
     var done = CompletableFuture.allOf();
     for (var some : kept.stream().gather(Gatherers.windowFixed(READS_AT_ONCE)).toList()) {
-      done = done.thenCompose(before -> confirm(some, words));
+      done = done.thenCompose(before -> confirm(some, chunksRead, words));
     }
     return done.thenApply(all -> List.copyOf(words));
   }
 
-  private CompletionStage<Void> confirm(List<PieceId> pieces, Queue<Word> words) {
+  private CompletionStage<Void> confirm(
+      List<PieceId> pieces, AtomicLong chunksRead, Queue<Word> words) {
     return local
         .held(pieces.stream().map(PieceId::text).toList())
         .thenCompose(
             held ->
                 CompletableFuture.allOf(
                     IntStream.range(0, held.length)
-                        .filter(at -> held[at] > 0)
-                        .mapToObj(pieces::get)
-                        .filter(
-                            piece ->
-                                !local.isOpen(piece.text())
-                                    && !local.mayHoldUnflushed()
-                                    && !copies.damaged().contains(piece.text()))
-                        .map(
-                            piece ->
-                                word(piece).thenAccept(words::add).exceptionally(unread -> null))
+                        .filter(at -> held[at] > 0 && seemsSound(pieces.get(at).text()))
+                        .mapToObj(
+                            at ->
+                                verify(pieces.get(at), held[at], chunksRead)
+                                    .thenCompose(_ -> word(pieces.get(at)))
+                                    .thenAccept(words::add)
+                                    .exceptionally(unread -> null))
                         .toArray(CompletableFuture<?>[]::new)));
+  }
+
+  private boolean seemsSound(String pieceId) {
+    return !local.isOpen(pieceId)
+        && !local.mayHoldUnflushed()
+        && !copies.damaged().contains(pieceId);
+  }
+
+  /** Reads the piece with its checksums if the list of damaged pieces may have left it out. */
+  private CompletableFuture<?> verify(PieceId piece, int chunks, AtomicLong chunksRead) {
+    CompletableFuture<?> read = CompletableFuture.allOf();
+    if (!copies.damageList().isIncomplete()) {
+      return read;
+    }
+    if (chunksRead.getAndAdd(chunks) >= CHUNKS_READ_MAX) {
+      return CompletableFuture.failedFuture(
+          new ChunkStoreException(ChunkStoreException.Kind.BUSY, "left to the next question"));
+    }
+    for (int next = 0; next < chunks; next++) {
+      int chunk = next;
+      read = read.thenCompose(_ -> local.readVerified(piece.text(), chunk));
+    }
+    return read;
   }
 
   private CompletableFuture<Word> word(PieceId piece) {

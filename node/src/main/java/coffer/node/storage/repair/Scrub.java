@@ -38,7 +38,16 @@ public final class Scrub implements AutoCloseable {
       Pacing pacing,
       Optional<Path> data,
       InstantSource clock) {
-    blobs = new ScrubbedBlobs(local, catalogue, copies::record);
+    blobs =
+        new ScrubbedBlobs(
+            local,
+            catalogue,
+            (piece, verdict) -> {
+              copies.record(piece, verdict);
+              if (copies.damageList().isIncomplete()) {
+                copies.damageList().scrubbed(clock.instant(), last());
+              }
+            });
     this.pacing = pacing;
     this.data = data;
     this.clock = clock;

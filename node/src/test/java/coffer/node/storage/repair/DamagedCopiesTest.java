@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,5 +37,23 @@ final class DamagedCopiesTest {
     assertEquals(DamagedCopies.COPIES_MAX, damaged.blobIds().size());
     assertTrue(damaged.remove("blob7"));
     assertTrue(damaged.add("another", 0));
+  }
+
+  @Test
+  void overflowOutlastsARestartAndEndsWithALaterScrub(@TempDir Path folder) {
+    var file = Optional.of(folder.resolve("damaged-blobs"));
+    var full = new DamagedCopies(file);
+    for (int blob = 0; blob <= DamagedCopies.COPIES_MAX; blob++) {
+      full.add("blob" + blob, 0);
+    }
+    full.blobIds().forEach(full::remove);
+    assertTrue(full.save());
+    var restarted = new DamagedCopies(file);
+    var noon = Instant.parse("2026-01-01T12:00:00Z");
+    restarted.scrubbed(noon, Optional.empty());
+    restarted.scrubbed(noon.plusSeconds(60), Optional.of(noon.minusSeconds(1)));
+    assertTrue(restarted.isIncomplete());
+    restarted.scrubbed(noon.plusSeconds(120), Optional.of(noon.plusSeconds(61)));
+    assertFalse(restarted.isIncomplete());
   }
 }

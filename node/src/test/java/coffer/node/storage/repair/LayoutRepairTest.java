@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerHandler;
 import coffer.node.peer.placement.ClusterView;
@@ -26,10 +29,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.slf4j.LoggerFactory;
 
 /** Tests of the repair under layouts: rebuilding, moving, converting, and what is deleted then. */
 final class LayoutRepairTest {
@@ -420,5 +425,57 @@ final class LayoutRepairTest {
     cluster.settle();
     assertEquals(7, cluster.held(blob).size());
     assertEquals(0, progress(0).deleted());
+  }
+
+  @Test
+  void damageThatTheFullListCannotTakeIsNotConfirmed() {
+    var blob = converted();
+    var shard = blob.shard("4+2", 5).text();
+    var copies = cluster.healing(nodes.get(2)).copies();
+    nodes.get(2).disk.full = true;
+    nodes.get(2).disk.damaged.add(shard);
+
+    var others =
+        IntStream.range(0, DamagedCopies.COPIES_MAX).mapToObj("01%030x"::formatted).toList();
+    others.forEach(other -> copies.damageList().add(other, 0));
+    copies.record(shard, new CopyVerdict.Damaged(0));
+    others.forEach(copies::forget);
+
+    cluster.tickAfter(nodes.getFirst(), MINUTE);
+    assertEquals(9, cluster.held(blob).size());
+    nodes.get(2).disk.full = false;
+    nodes.get(2).disk.damaged.clear();
+    cluster.settle();
+    assertEquals(6, cluster.held(blob).size(), "sound pieces are still confirmed");
+  }
+
+  @Test
+  void lostBlobIsLoggedOnce() {
+    var blob = cluster.store(LENGTH, false);
+    var node = nodes.getFirst();
+    nodes.get(1).disk.blobs.clear();
+    node.disk.blobs.clear();
+    cluster.list.catchUp();
+    var log = (Logger) LoggerFactory.getLogger(Outcomes.class);
+    var logged = new ListAppender<ILoggingEvent>();
+    logged.start();
+    log.addAppender(logged);
+    try {
+      // A shard that has lost its footer counts as both missing and damaged.
+      cluster
+          .healing(node)
+          .copies()
+          .record(blob.shard("4+2", 1).text(), new CopyVerdict.Damaged(0));
+      for (int round = 0; round < 5; round++) {
+        cluster.tickAfter(node, MINUTE);
+      }
+    } finally {
+      log.detachAppender(logged);
+    }
+    assertEquals(
+        1,
+        logged.list.stream()
+            .filter(line -> line.getFormattedMessage().contains("replica of blob " + blob.id))
+            .count());
   }
 }
