@@ -2,10 +2,10 @@ package coffer.node.cluster.census;
 
 import coffer.kms.stage.StageFailure;
 import coffer.node.peer.Member;
-import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler;
+import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Scope;
@@ -53,11 +53,11 @@ public final class ClusterCopies implements NodeCopies, PeerHandler {
   private static final Set<Integer> MISSING_OR_DAMAGED = Set.of(404, 410);
 
   private final OwnCopies own;
-  private final Members members;
+  private final ClusterView members;
   private final PeerCalls calls;
   private final ChunkCalls chunks;
 
-  public ClusterCopies(OwnCopies own, Members members, PeerCalls calls, ChunkCalls chunks) {
+  public ClusterCopies(OwnCopies own, ClusterView members, PeerCalls calls, ChunkCalls chunks) {
     this.own = own;
     this.members = members;
     this.calls = calls;
@@ -140,11 +140,18 @@ public final class ClusterCopies implements NodeCopies, PeerHandler {
     return calls.call(node, PATH + question, body, TIMEOUT);
   }
 
-  private static <T> CompletionStage<T> orEarlier(
+  /**
+   * Falls back to the calls of an earlier release, which see no shards. A node that is starting or
+   * busy refuses in the same way, so this is done only without layouts. A cluster that has one has
+   * no such release.
+   */
+  private <T> CompletionStage<T> orEarlier(
       CompletionStage<T> asked, Supplier<CompletionStage<T>> earlier) {
     return asked.exceptionallyCompose(
         failed ->
-            status(failed) == NO_HANDLER ? earlier.get() : CompletableFuture.failedStage(failed));
+            status(failed) == NO_HANDLER && members.map().layouts().isEmpty()
+                ? earlier.get()
+                : CompletableFuture.failedStage(failed));
   }
 
   private static int status(Throwable failed) {

@@ -1,0 +1,61 @@
+package coffer.node.cluster.census;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import coffer.node.peer.FakePeerCalls;
+import coffer.node.peer.PeerException;
+import coffer.node.peer.placement.ClusterMap;
+import coffer.node.peer.placement.ClusterView;
+import coffer.node.peer.placement.Layout;
+import coffer.node.peer.placement.Scope;
+import coffer.node.peer.placement.SlotTable;
+import coffer.node.storage.quarantine.CountingBlobList;
+import coffer.node.storage.repair.LocalCopies;
+import coffer.node.storage.replica.MemoryCluster;
+import coffer.worker.Workers;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** The questions to a node that serves chunks, but has no handler for the census. */
+final class ClusterCopiesTest {
+  private static final String BLOB = "03" + "a".repeat(30);
+
+  private final MemoryCluster cluster = new MemoryCluster(1, 2, Clock.systemUTC());
+  private final MemoryCluster.Node self = cluster.nodes.getFirst();
+  private final MemoryCluster.Node other = cluster.nodes.getLast();
+
+  private CompletableFuture<NodeCopies.Held> ask(Map<Scope, Layout> layouts) {
+    FakePeerCalls refusing =
+        (_, _, _, _) ->
+            CompletableFuture.failedStage(
+                new PeerException(PeerException.Kind.REFUSED, 503, "no handler for this path"));
+    var view = ClusterView.of(self, () -> new ClusterMap(self.all(), Set.of(), layouts));
+    var own =
+        new OwnCopies(
+            self.disk,
+            new LocalCopies(self.disk, Optional.empty(), new Workers()),
+            new OwnShare(List.of(), new CountingBlobList(List::of), view));
+    return new ClusterCopies(own, view, refusing, self.calls)
+        .pieces(other.member, List.of(BLOB))
+        .toCompletableFuture();
+  }
+
+  @Test
+  void startingNodeDoesNotPassForOneWithoutShards() {
+    other.disk.blobs.put(BLOB + "020100", List.of(new byte[1]));
+    var layout = new Layout(1, SlotTable.of(1, (_, _) -> other.member.nodeId()), Optional.empty());
+    assertTrue(ask(Map.of(new Scope.Region(), layout)).isCompletedExceptionally());
+  }
+
+  @Test
+  void nodeOfAnEarlierReleaseIsAskedForItsCopies() {
+    other.disk.blobs.put(BLOB, List.of(new byte[1]));
+    assertEquals(List.of(BLOB), ask(Map.of()).join().pieces());
+  }
+}
