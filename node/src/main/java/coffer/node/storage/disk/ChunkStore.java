@@ -74,7 +74,7 @@ final class ChunkStore implements AutoCloseable {
     this.clock = clock;
     this.freeSpace = FreeSpace.of(folder);
     this.setup = new StoreContents.Setup(folder, drives, raisesFormat, this::moveSoon);
-    this.setAside = new SetAsideFiles(folder, clock);
+    this.setAside = new SetAsideFiles(folder, System::nanoTime);
     this.recovery = new StoreRecovery(this, folder);
     this.contents = openContents(setup, recovery);
     try {

@@ -14,9 +14,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.time.Clock;
 import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,12 +35,18 @@ final class SetAsideFiles {
   private static final Backoff RETRIES = new Backoff(Duration.ofSeconds(2), Duration.ofDays(1));
 
   private final Path folder;
-  private final Clock clock;
+  private final LongSupplier nanoTime;
   private final RetrySchedule schedule = new RetrySchedule(RETRIES);
 
-  SetAsideFiles(Path store, Clock clock) {
+  /**
+   * When this process first failed to read each file. Dates are not used, because a jump of the
+   * clock would then delete what may be the last pieces of some blobs.
+   */
+  private final Map<Path, Long> damagedSinceNanos = new ConcurrentHashMap<>();
+
+  SetAsideFiles(Path store, LongSupplier nanoTime) {
     this.folder = store.resolve(FOLDER);
-    this.clock = clock;
+    this.nanoTime = nanoTime;
   }
 
   /** Keeps a hard link to the file. Any thread may call it. */
@@ -52,6 +59,7 @@ final class SetAsideFiles {
                 : String.valueOf(file.getFileName()));
     DurableFile.createFolders(folder);
     if (!Files.exists(link)) {
+      damagedSinceNanos.remove(link);
       Folders.link(link, file);
     }
     DurableFile.forceFolder(folder);
@@ -68,6 +76,7 @@ final class SetAsideFiles {
       for (var file : Folders.list(folder)) {
         if (restoreFrom(file, store)) {
           Files.delete(file);
+          damagedSinceNanos.remove(file);
         }
       }
     } catch (IOException failed) {
@@ -75,15 +84,15 @@ final class SetAsideFiles {
     }
   }
 
-  private boolean isExpired(Path file) throws IOException {
-    var linked = (FileTime) Files.getAttribute(file, "unix:ctime");
-    return linked.toInstant().plus(RETENTION).isBefore(clock.instant());
+  private boolean isExpired(Path file) {
+    long now = nanoTime.getAsLong();
+    return now - damagedSinceNanos.computeIfAbsent(file, _ -> now) >= RETENTION.toNanos();
   }
 
   /**
    * Returns whether the file may go: the store has all of it, or it has been damaged for too long.
    */
-  private boolean restoreFrom(Path file, ChunkStore store) throws IOException {
+  boolean restoreFrom(Path file, ChunkStore store) {
     var restoration = new Restoration(store);
     try {
       if (isTable(file)) {

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -370,5 +372,22 @@ final class DamagedStoreTest {
 
   private static String text(byte[] bytes) {
     return new String(bytes, StandardCharsets.ISO_8859_1);
+  }
+
+  @Test
+  void setAsideFileExpiresByRunningTimeAndNotByTheDate() throws IOException {
+    var folder = copy();
+    var table = Files.createDirectories(folder.resolve(SetAsideFiles.FOLDER)).resolve("1.sst");
+    Files.write(table, new byte[100]);
+    try (var store =
+        ChunkStore.open(folder, Clock.offset(Clock.systemUTC(), Duration.ofDays(365)))) {
+      store.maintain();
+      assertTrue(Files.exists(table));
+      var nanos = new AtomicLong();
+      var files = new SetAsideFiles(folder, nanos::get);
+      assertFalse(files.restoreFrom(table, store));
+      nanos.set(Duration.ofDays(30).toNanos());
+      assertTrue(files.restoreFrom(table, store));
+    }
   }
 }
