@@ -13,12 +13,14 @@ import coffer.store.object.TagSet;
 import coffer.store.replication.Replica;
 import coffer.store.replication.ReplicationState;
 import coffer.store.text.XmlElement;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
 /**
@@ -34,11 +36,27 @@ final class PlainReceiver implements Receiver {
 
   private static final Set<String> OF_DAMAGE = Set.of("BadDigest", "XAmzContentChecksumMismatch");
 
+  /**
+   * How long the destination's word that it keeps versions is trusted. Without versioning, a write
+   * replaces the version {@code null} of its key. Asking before every write would double the
+   * requests, and still not protect those in flight.
+   */
+  private static final Duration VERSIONING_AGE_MAX = Duration.ofSeconds(1);
+
+  private final LongSupplier nanoTime;
   private final SiteBucket bucket;
   private final SiteEncryption encryption;
   private volatile boolean hasLostVersioning;
+  private volatile long versioningSeenNanos;
 
+  /** The caller has just seen that the bucket keeps versions. */
   PlainReceiver(SiteBucket bucket) {
+    this(bucket, System::nanoTime);
+  }
+
+  PlainReceiver(SiteBucket bucket, LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+    versioningSeenNanos = nanoTime.getAsLong();
     this.bucket = bucket;
     encryption = new SiteEncryption(bucket);
   }
@@ -82,7 +100,8 @@ final class PlainReceiver implements Receiver {
   @Override
   public Optional<Replica> put(SourceVersion version, Upload upload) {
     var info = version.info();
-    if (hasLostVersioning) {
+    if (hasLostVersioning
+        || nanoTime.getAsLong() - versioningSeenNanos > VERSIONING_AGE_MAX.toNanos()) {
       requireVersioning();
     }
     if (requiresEncryption() && info.key().endsWith("/") && info.size() > 0) {
@@ -162,6 +181,7 @@ final class PlainReceiver implements Receiver {
 
   private void requireVersioning() {
     bucket.requireVersioning();
+    versioningSeenNanos = nanoTime.getAsLong();
     hasLostVersioning = false;
   }
 

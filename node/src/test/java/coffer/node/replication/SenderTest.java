@@ -2,6 +2,7 @@ package coffer.node.replication;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.index.record.Samples;
@@ -24,6 +25,7 @@ import coffer.store.replication.ReplicationRule;
 import coffer.store.replication.ReplicationState;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -47,8 +49,8 @@ final class SenderTest implements Sender.Listener {
 
   private final PlainStore store = new PlainStore();
   private Link link = store.link(false);
-  private final Receivers receivers =
-      new Receivers(_ -> Receiver.at(new SiteBucket(link, "copy"), "", _ -> true));
+  private volatile long nanos;
+  private final Receivers receivers = new Receivers(_ -> examine());
   private final Map<String, Replica> replicas = new HashMap<>();
   private final List<String> heard = new ArrayList<>();
 
@@ -76,6 +78,12 @@ final class SenderTest implements Sender.Listener {
   }
 
   SenderTest() throws IOException {}
+
+  private Receiver examine() {
+    var bucket = new SiteBucket(link, "copy");
+    assertInstanceOf(PlainReceiver.class, Receiver.at(bucket, "", _ -> true));
+    return new PlainReceiver(bucket, () -> nanos);
+  }
 
   @AfterEach
   void close() {
@@ -180,6 +188,17 @@ final class SenderTest implements Sender.Listener {
     send("2", "");
     assertEquals(List.of("1 COMPLETED", "outage", "outage", "2 COMPLETED"), heard);
     assertEquals(List.of("1", "2", "2"), store.versions);
+  }
+
+  @Test
+  void suspensionDuringAPauseIsNoticedBeforeTheNextWrite() {
+    here.putFirst("1", "PENDING");
+    send("1", "");
+    store.hasVersioning = false;
+    nanos = Duration.ofSeconds(2).toNanos();
+    here.putFirst("2", "PENDING");
+    send("2", "");
+    assertEquals(List.of("1", "2"), store.versions);
   }
 
   @Test
