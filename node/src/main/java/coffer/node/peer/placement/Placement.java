@@ -70,31 +70,10 @@ public final class Placement {
     return (int) Math.min(COPIES, Math.max(staying, placeable(scope, members).size()));
   }
 
-  /** Whether the nodes that take copies now are enough for {@link #copiesWanted}. */
-  public static boolean enoughTargets(Scope scope, List<Member> members) {
-    return placeable(scope, members).size() >= copiesWanted(scope, members);
-  }
-
   /** The nodes that should store the blob. */
   public static List<Member> targets(Scope scope, String blobId, List<Member> members) {
     var ranked = ranked(blobId, placeable(scope, members));
     return ranked.subList(0, Math.min(COPIES, ranked.size()));
-  }
-
-  /**
-   * The order in which a reader tries nodes: itself, the targets in its zone, the other targets,
-   * then nodes that may still have a replica from before the last change of the members, its own
-   * zone first.
-   */
-  public static List<Member> readOrder(
-      Scope scope, String blobId, List<Member> members, Member self) {
-    var targets = targets(scope, blobId, members);
-    var order = new ArrayList<>(ranked(blobId, scope.among(members)));
-    order.sort(
-        Comparator.comparing((Member member) -> !same(member, self))
-            .thenComparing(member -> targets.stream().noneMatch(target -> same(target, member)))
-            .thenComparing(member -> !member.zone().equals(self.zone())));
-    return order;
   }
 
   /**

@@ -129,37 +129,14 @@ final class PlacementTest {
   }
 
   @Test
-  void leavingNodeIsReadButNotWritten() {
+  void leavingNodeIsNotWritten() {
     var members = new ArrayList<>(members(1, 4));
     members.set(1, leaving(members.get(1)));
     for (var blob : blobs) {
       assertFalse(ids(Placement.targets(ZONE_A, blob, members)).contains(id("a", 1)));
-      var order = Placement.readOrder(ZONE_A, blob, members, members.getFirst());
-      assertEquals(4, order.size());
-      assertEquals(id("a", 1), order.getLast().nodeId());
     }
     var all = members.stream().map(PlacementTest::leaving).toList();
     assertEquals(3, Placement.targets(ZONE_A, blobs.getFirst(), all).size());
-  }
-
-  @Test
-  void readOrderPrefersNearTargets() {
-    var self = nine.get(5);
-    for (var blob : blobs) {
-      var targets = Placement.targets(REGION, blob, nine);
-      var order = Placement.readOrder(REGION, blob, nine, self);
-      assertEquals(9, order.size());
-      assertEquals(self, order.getFirst());
-      var near = targets.stream().filter(one -> one.zone().equals(self.zone())).toList();
-      if (!near.contains(self)) {
-        assertEquals(near.getFirst(), order.get(1));
-        assertTrue(targets.containsAll(order.subList(1, 4)));
-        assertEquals(self.zone(), order.get(4).zone());
-      } else {
-        assertTrue(targets.containsAll(order.subList(0, 3)));
-        assertEquals(self.zone(), order.get(3).zone());
-      }
-    }
   }
 
   @Test
