@@ -2,15 +2,11 @@ package coffer.http.wire;
 
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.kms.stage.Timeouts;
 import coffer.store.HeapShare;
+import coffer.store.ReservationQueue;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The heap budget for request bodies that are buffered completely: XML, JSON and forms. Each body
@@ -24,7 +20,6 @@ import java.util.concurrent.CompletionStage;
  */
 public final class BodyBufferBudget {
   private static final Duration WAIT_MAX = Duration.ofSeconds(10);
-  private static final int WAITING_MAX = 1024;
 
   /** The largest buffered body has 2 MiB, and unverified senders get half of the budget. */
   private static final long BYTES_MIN = 4L * 1024 * 1024;
@@ -41,21 +36,19 @@ public final class BodyBufferBudget {
     UNVERIFIED
   }
 
-  private record Waiter(long bytes, CompletableFuture<Void> granted) {}
-
-  private final long reservedForVerified;
+  private final AtomicLong left;
   private final Duration waitMax;
-  private final Deque<Waiter> verified = new ArrayDeque<>();
-  private final Deque<Waiter> unverified = new ArrayDeque<>();
-  private long left;
+  private final ReservationQueue verified;
+  private final ReservationQueue unverified;
 
   /**
    * @param bytes the size of the budget
    * @param waitMax maximum time in the queue
    */
   BodyBufferBudget(long bytes, Duration waitMax) {
-    this.left = bytes;
-    this.reservedForVerified = bytes / 2;
+    left = new AtomicLong(bytes);
+    verified = new ReservationQueue(left, 0, () -> new S3Exception(S3Error.SlowDown));
+    unverified = new ReservationQueue(left, bytes / 2, () -> new S3Exception(S3Error.SlowDown));
     this.waitMax = waitMax;
   }
 
@@ -64,65 +57,16 @@ public final class BodyBufferBudget {
    * fails with SlowDown otherwise.
    */
   public CompletionStage<Void> reserve(long bytes, Sender sender) {
-    var waiter = new Waiter(bytes, new CompletableFuture<>());
-    synchronized (this) {
-      var waiting = waiting(sender);
-      if (waiting.isEmpty() && take(bytes, sender)) {
-        return CompletableFuture.completedFuture(null);
-      }
-      if (waiting.size() >= WAITING_MAX) {
-        return CompletableFuture.failedFuture(new S3Exception(S3Error.SlowDown));
-      }
-      waiting.add(waiter);
-    }
-    Timeouts.SHARED.unless(waiter.granted, waitMax.toNanos(), () -> giveUp(waiter, sender));
-    return waiter.granted;
+    return (sender == Sender.VERIFIED ? verified : unverified).reserve(bytes, waitMax);
   }
 
   public void release(long bytes) {
-    var granted = new ArrayList<Waiter>();
-    synchronized (this) {
-      left += bytes;
-      grant(Sender.VERIFIED, granted);
-      grant(Sender.UNVERIFIED, granted);
-    }
-    granted.forEach(waiter -> waiter.granted.complete(null));
-  }
-
-  private void grant(Sender sender, List<Waiter> granted) {
-    var waiting = waiting(sender);
-    while (!waiting.isEmpty() && take(waiting.getFirst().bytes, sender)) {
-      granted.add(waiting.removeFirst());
-    }
-  }
-
-  private boolean take(long bytes, Sender sender) {
-    long leaves = sender == Sender.VERIFIED ? 0 : reservedForVerified;
-    if (left - bytes < leaves) {
-      return false;
-    }
-    left -= bytes;
-    return true;
-  }
-
-  private void giveUp(Waiter waiter, Sender sender) {
-    boolean waited;
-    synchronized (this) {
-      waited = waiting(sender).remove(waiter);
-    }
-    if (waited) {
-      waiter.granted.completeExceptionally(new S3Exception(S3Error.SlowDown));
-      // The next request in the queue may need less memory.
-      release(0);
-    }
-  }
-
-  private Deque<Waiter> waiting(Sender sender) {
-    return sender == Sender.VERIFIED ? verified : unverified;
+    verified.release(bytes);
+    unverified.grant();
   }
 
   /** The amount that is not reserved. */
-  synchronized long left() {
-    return left;
+  long left() {
+    return left.get();
   }
 }
