@@ -44,6 +44,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -86,9 +87,16 @@ public final class Node implements AutoCloseable {
 
   private final Runnable restart;
   private final Runnable displaced;
+  private final BooleanSupplier stopRequested;
 
   private Node(
-      Home home, NodeConfiguration given, Clock clock, Runnable restart, Runnable displaced) {
+      Home home,
+      NodeConfiguration given,
+      Clock clock,
+      Runnable restart,
+      Runnable displaced,
+      BooleanSupplier stopRequested) {
+    this.stopRequested = stopRequested;
     this.displaced = displaced;
     this.home = home;
 
@@ -133,20 +141,22 @@ public final class Node implements AutoCloseable {
     return start(
         settings,
         Optional.empty(),
-        home -> new Node(home, configuration, clock, restart, displaced));
+        home -> new Node(home, configuration, clock, restart, displaced, () -> false));
   }
 
   /**
    * Starts the successor of this node, once that is closed. It does not wait for late mounts, knows
    * the drives that were added meanwhile, and never creates a store.
+   *
+   * @param stopRequested ends the wait for a leader, which would hold up the stop
    */
-  Started startAgain(NodeSettings given) {
+  Started startAgain(NodeSettings given, BooleanSupplier stopRequested) {
     var added = lastDrives.stream().filter(path -> !path.equals(given.data().normalize()));
     var all = Stream.concat(given.drives().stream(), added).distinct().toList();
     return start(
         given.withDrives(all),
         store,
-        next -> new Node(next, configuration, clock, restart, displaced));
+        next -> new Node(next, configuration, clock, restart, displaced, stopRequested));
   }
 
   private static Started start(
@@ -334,9 +344,10 @@ public final class Node implements AutoCloseable {
     if (settings.s3()) {
       StartupFutures.ASIDE.execute(JitWarmup::run);
     }
-    base.others().ifPresent(others -> others.awaitLeader(() -> restarting));
+    BooleanSupplier giveUp = () -> restarting || stopRequested.getAsBoolean();
+    base.others().ifPresent(others -> others.awaitLeader(giveUp));
     if (several) {
-      declarations().await(() -> restarting);
+      declarations().await(giveUp);
     }
     return new Started(
         this,

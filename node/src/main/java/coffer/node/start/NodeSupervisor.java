@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,11 +27,11 @@ public final class NodeSupervisor implements AutoCloseable {
 
   private final Clock clock;
   private final Consumer<String> onFenced;
+  private final AtomicBoolean restarting = new AtomicBoolean();
   private volatile Path data;
   private NodeConfiguration configuration;
   private Optional<Node> node = Optional.empty();
-  private boolean closed;
-  private boolean restarting;
+  private volatile boolean closed;
   private volatile boolean standalone;
 
   /** Supervises a node that has the process to itself, and ends the process if it is fenced. */
@@ -64,14 +65,12 @@ public final class NodeSupervisor implements AutoCloseable {
     return started;
   }
 
-  private void restart() {
+  /**
+   * Asks for a restart. It never waits for a stop or a start, which may be waiting for its caller.
+   */
+  void restart() {
     fencing().ifPresent(onFenced);
-    restartOnce();
-  }
-
-  private synchronized void restartOnce() {
-    if (!closed && !restarting) {
-      restarting = true;
+    if (!closed && restarting.compareAndSet(false, true)) {
       // A non-daemon thread, which keeps the process alive.
       Thread.ofPlatform().daemon(false).name("coffer-restart").start(this::startAgain);
     }
@@ -84,16 +83,15 @@ public final class NodeSupervisor implements AutoCloseable {
     }
     LOG.warn("restarting the node");
     node.ifPresent(Node::close);
-    restarting = false;
-    for (int attempt = 1; !started(attempt); attempt++) {
+    var stopped = node;
+    restarting.set(false);
+    // A later restart may succeed while this one pauses.
+    for (int attempt = 1; !closed && node.equals(stopped) && !started(attempt); attempt++) {
       try {
         // Waiting releases the monitor, so that the node can be stopped meanwhile.
         wait(PAUSE.toMillis());
-      } catch (InterruptedException stopped) {
+      } catch (InterruptedException interrupted) {
         Thread.currentThread().interrupt();
-        return;
-      }
-      if (closed) {
         return;
       }
     }
@@ -105,7 +103,7 @@ public final class NodeSupervisor implements AutoCloseable {
    */
   private boolean started(int attempt) {
     try {
-      supervise(node.orElseThrow().startAgain(configuration.settings()));
+      supervise(node.orElseThrow().startAgain(configuration.settings(), () -> closed));
       return true;
     } catch (RuntimeException failed) {
       var fencing = fencing();
@@ -143,8 +141,12 @@ public final class NodeSupervisor implements AutoCloseable {
   }
 
   @Override
-  public synchronized void close() {
+  public void close() {
+    // This is set before the lock is taken, so that a restart in progress stops waiting for a
+    // leader.
     closed = true;
-    node.ifPresent(Node::close);
+    synchronized (this) {
+      node.ifPresent(Node::close);
+    }
   }
 }

@@ -16,8 +16,14 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,13 +54,44 @@ final class NodeSupervisorIT {
     first.close();
 
     Folders.delete(data);
-    var second = first.startAgain(settings).node();
+    var second = first.startAgain(settings, () -> false).node();
     second.close();
     assertEquals(added.resolve("mirror"), second.folder());
 
     Folders.delete(added);
-    var refused = assertThrows(StartException.class, () -> second.startAgain(settings));
+    var refused =
+        assertThrows(StartException.class, () -> second.startAgain(settings, () -> false));
     assertTrue(refused.getMessage().contains("no longer has store"), refused.getMessage());
     assertFalse(Files.exists(data) || Files.exists(added));
+  }
+
+  @Test
+  void partThatAsksForARestartDuringTheStopIsNotBlocked() {
+    var options = NodeOptions.parse("--data", folder.toString(), "--port", "0");
+    var duringStop = new ThreadLocal<Runnable>();
+    // The stop reads the clock, and there waits for another thread, as it does for a worker.
+    InstantSource clock =
+        () -> {
+          Optional.ofNullable(duringStop.get()).ifPresent(Runnable::run);
+          return Instant.now();
+        };
+    var returned = new CompletableFuture<Boolean>();
+    try (var supervisor =
+        new NodeSupervisor(
+            NodeConfiguration.of(options, Map.of()), clock.withZone(ZoneOffset.UTC))) {
+      supervisor.start();
+      duringStop.set(
+          () -> {
+            duringStop.remove();
+            Thread.ofPlatform()
+                .start(
+                    () -> {
+                      supervisor.restart();
+                      returned.complete(true);
+                    });
+            returned.completeOnTimeout(false, 20, TimeUnit.SECONDS).join();
+          });
+    }
+    assertTrue(returned.getNow(false));
   }
 }

@@ -1,6 +1,7 @@
 package coffer.lab.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,5 +29,14 @@ final class NodeProcessTest {
     var failed = assertThrows(IOException.class, () -> process.awaitReady(Duration.ofSeconds(30)));
     assertTrue(failed.toString().contains(complaint), failed::toString);
     assertEquals(without, process.endedWithoutContact());
+  }
+
+  @Test
+  void processThatIgnoresSigtermIsKilledAndReported() throws Exception {
+    var command = List.of("sh", "-c", "trap '' TERM; echo 'coffer ready here'; exec sleep 120");
+    var process = NodeProcess.launch(command, Map.of(), folder.resolve("z1n1.log"));
+    process.awaitReady(Duration.ofSeconds(30));
+    assertFalse(process.terminate(Duration.ofMillis(50)));
+    assertTrue(process.awaitExit(Duration.ofSeconds(30)).isPresent());
   }
 }
