@@ -37,4 +37,11 @@ public record Activity(
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
   }
+
+  /** This work on a node whose repair cannot finish, and so has no time left to show. */
+  Activity withoutEndOfRepair() {
+    return work.equals(Kind.REPAIR.label())
+        ? new Activity(work, percent, null, bytesPerSecond, blobsDone)
+        : this;
+  }
 }

@@ -202,17 +202,24 @@ final class BlobHealth {
         .map(this::withObstacle);
   }
 
+  /** The nodes that lack pieces, and have too few drives to take them. */
+  List<Member> stuck() {
+    if (reports.members().stream().allMatch(node -> missingOn(node) == 0)) {
+      return List.of();
+    }
+    return reports.scopes().stream()
+        .flatMap(scope -> new SlotMargins(scope, reports).shortOfDrives())
+        .distinct()
+        .filter(node -> missingOn(node) > 0)
+        .toList();
+  }
+
   /** Replaces the advice to wait for the repair, where that cannot finish. */
   private Condition withObstacle(Condition condition) {
     if (!REPAIRED.contains(ConditionKind.valueOf(condition.name()))) {
       return condition;
     }
-    var stuck =
-        reports.scopes().stream()
-            .flatMap(scope -> new SlotMargins(scope, reports).shortOfDrives())
-            .distinct()
-            .filter(node -> missingOn(node) > 0)
-            .toList();
+    var stuck = stuck();
     if (!stuck.isEmpty()) {
       var absent = DriveConditions.outOfService(stuck, reports);
       return condition.advising(

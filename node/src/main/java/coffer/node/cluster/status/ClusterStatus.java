@@ -109,6 +109,7 @@ public record ClusterStatus(
   /** Decides the health of a store. */
   public static ClusterStatus of(String cluster, Reports reports, Safeguards own) {
     var blobs = new BlobHealth(reports);
+    var stuck = blobs.stuck();
     var conditions =
         worstFirst(
             Stream.of(
@@ -123,7 +124,7 @@ public record ClusterStatus(
         areHarmless(conditions),
         blobs.underReplicated(),
         reports.members().stream()
-            .map(member -> node(member, reports, blobs))
+            .map(member -> node(member, reports, blobs, stuck.contains(member)))
             .sorted(Comparator.comparing(Node::zone).thenComparing(Node::url))
             .toList(),
         reports.groups(),
@@ -200,7 +201,21 @@ public record ClusterStatus(
     var summary =
         "The store was started on a full or read-only disk: it serves reads and refuses all"
             + " writes.";
-    return with(ConditionKind.STORE_READ_ONLY.of(1, summary), layout, backlogs);
+    var all =
+        Stream.concat(
+            conditions.stream().map(ClusterStatus::withoutDeletes),
+            ConditionKind.STORE_READ_ONLY.of(1, summary));
+    return withOnly(all, layout, backlogs);
+  }
+
+  /** Replaces the advice to delete objects or add drives, which a node that only reads refuses. */
+  private static Condition withoutDeletes(Condition condition) {
+    return Stream.of(ConditionKind.DISK_FULL, ConditionKind.DISK_LOW)
+            .anyMatch(kind -> kind.name().equals(condition.name()))
+        ? condition.advising(
+            "Remove other files from the disk, or enlarge it. Objects cannot be deleted while the"
+                + " store is read-only.")
+        : condition;
   }
 
   /** This status with the backlogs of events, and the conditions that follow from them. */
@@ -247,7 +262,12 @@ public record ClusterStatus(
 
   private ClusterStatus with(
       Stream<Condition> more, @Nullable LayoutStatus layouts, List<TargetBacklog> targets) {
-    var all = worstFirst(Stream.concat(conditions.stream(), more));
+    return withOnly(Stream.concat(conditions.stream(), more), layouts, targets);
+  }
+
+  private ClusterStatus withOnly(
+      Stream<Condition> found, @Nullable LayoutStatus layouts, List<TargetBacklog> targets) {
+    var all = worstFirst(found);
     return new ClusterStatus(
         cluster,
         areHarmless(all),
@@ -278,7 +298,7 @@ public record ClusterStatus(
         .allMatch(condition -> condition.severity() == Condition.Severity.INFO);
   }
 
-  private static Node node(Member member, Reports reports, BlobHealth blobs) {
+  private static Node node(Member member, Reports reports, BlobHealth blobs, boolean stuck) {
     var status = reports.of(member);
     var clock = status.map(NodeStatus::clock).orElse(ClockReading.NONE);
     return new Node(
@@ -295,7 +315,9 @@ public record ClusterStatus(
         clock.paused(),
         status.map(NodeStatus::sealLost).orElse(false),
         status.map(NodeStatus::disk).orElse(DiskRoom.NONE),
-        status.map(NodeStatus::background).orElse(Background.NONE).activities(),
+        status.map(NodeStatus::background).orElse(Background.NONE).activities().stream()
+            .map(work -> stuck ? work.withoutEndOfRepair() : work)
+            .toList(),
         status.map(NodeStatus::drives).orElse(List.of()),
         reports.recency().late().contains(member.nodeId()),
         status.map(NodeStatus::overload).orElse(null));

@@ -117,11 +117,12 @@ public enum ConditionKind {
           + " are repaired first."),
   BLOBS_DEGRADED(
       Severity.WARNING,
-      "Running nodes with free space repair their copies automatically. Do not stop another node"
-          + " until they have finished."),
+      "Running nodes with free space rebuild their copies and shards automatically. Do not stop"
+          + " another node until they have finished."),
   COPIES_DAMAGED(
       Severity.WARNING,
-      "Check the disk. A damaged copy is replaced as soon as an intact one is reachable."),
+      "Check the disk. A damaged copy or shard is rebuilt as soon as enough intact ones are"
+          + " reachable."),
   INDEX_REPAIRING(Severity.WARNING, "Check the disk, and keep the other nodes running."),
   BLOBS_MISPLACED(
       Severity.WARNING, "Wait: the nodes copy them automatically if they have free space."),

@@ -390,4 +390,15 @@ final class CanFailTest {
             ClusterStatus.class),
         true);
   }
+
+  @Test
+  void repairThatCannotFinishShowsNoTimeLeft() {
+    cluster.node("c").missing = 3;
+    cluster.node("c").background =
+        new Background(List.of(new Activity("repair", 18, 40L, null, null)), false);
+    counted(Map.of("a", 3, "b", 3, "c", 2));
+    assertTrue(StatusPage.text(cluster.status()).contains("repair: 18 %, about 40 s left\n"));
+    drives("c", State.SERVING, State.SERVING, State.MISSING);
+    assertTrue(StatusPage.text(cluster.status()).contains("repair: 18 %\n"));
+  }
 }

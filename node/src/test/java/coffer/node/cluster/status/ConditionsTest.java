@@ -256,4 +256,13 @@ final class ConditionsTest {
     assertFalse(cluster.status().healthy());
     assertTrue(StatusPage.text(cluster.status()).contains(": MOVE_KEEPS_PIECE."));
   }
+
+  @Test
+  void nodeThatOnlyReadsDoesNotAdviseDeletes() {
+    cluster.node("a").full = true;
+    assertTrue(StatusPage.text(cluster.status()).contains("Delete objects"));
+    var text = StatusPage.text(cluster.status().asReadOnly());
+    assertTrue(text.contains("DISK_FULL") && text.contains("STORE_READ_ONLY"), text);
+    assertFalse(text.contains("Delete objects"), text);
+  }
 }
