@@ -34,7 +34,7 @@ final class JoinTrial {
             .orElseGet(() -> opened.folder().rootCredentials().credentials()));
     settings.accessLog().ifPresent(log -> tryAccessLog(log, opened.clock()));
     if (settings.tls()) {
-      opened.authority().endpoint(settings.domains());
+      opened.authority().endpoint(EndpointHosts.of(settings.domains(), settings.host()));
     }
     if (!settings.fileSystems().isEmpty()) {
       var streams = Materializer.matFromSystem(system);

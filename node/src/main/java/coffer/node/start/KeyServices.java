@@ -186,7 +186,9 @@ final class KeyServices {
             .map(
                 authority ->
                     new EndpointTls(
-                        authority, settings.domains(), settings.clients().certificate()));
+                        authority,
+                        EndpointHosts.of(settings.domains(), settings.host()),
+                        settings.clients().certificate()));
     NodeMetrics.registerKeys(metrics, base, settings.rootKey(), tls);
     revocations = new RevocationRows(index.keyRing(), base.time().dates(), base.time()::agreed);
     dependencies =
