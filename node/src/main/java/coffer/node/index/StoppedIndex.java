@@ -1,9 +1,11 @@
 package coffer.node.index;
 
 import coffer.kms.ring.KeyRing.Row;
+import coffer.kms.stage.Reason;
 import coffer.node.index.database.EntryChain;
 import coffer.node.index.database.IndexRows;
 import coffer.node.index.database.RowCache;
+import coffer.node.index.database.SavedRows;
 import coffer.node.index.database.StoppedRows;
 import coffer.node.index.log.DamagedLogException;
 import coffer.node.index.log.raft.LogRewrite;
@@ -14,6 +16,7 @@ import coffer.node.index.row.RowKeys;
 import coffer.node.index.salvage.GroupKeys;
 import coffer.node.index.salvage.GroupRecovery;
 import coffer.node.peer.Member;
+import coffer.store.bucket.BucketNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -54,6 +57,25 @@ public final class StoppedIndex {
     folders.put(REGION, data.resolve("index").resolve(REGION));
     folders.put(BucketGroups.ofZone(zone), data.resolve("index").resolve("zone"));
     return folders;
+  }
+
+  /**
+   * Lists the directory buckets in the rows of a folder's zone whose names give another zone. Rows
+   * that a crash has left only in the log are not seen.
+   */
+  public static List<String> bucketsOfOtherZones(Path data, String zone) {
+    var folder = data.resolve("index").resolve("zone");
+    var names = new ArrayList<String>();
+    if (Files.exists(folder.resolve("CURRENT"))) {
+      try (var rows = new SavedRows(folder)) {
+        rows.forEach(
+            RowKeys.kind(RowKeys.BUCKET), (rowKey, _) -> names.add(RowKeys.nameIn(rowKey)));
+      } catch (IOException failed) {
+        throw new DamagedLogException(Reason.of(failed));
+      }
+    }
+    names.removeIf(name -> BucketNames.zone(name).orElse(zone).equals(zone));
+    return names;
   }
 
   /** As {@link StoppedRows#requireEntries}, for all groups of a data folder. */

@@ -15,6 +15,7 @@ import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.folder.mirror.Home;
 import coffer.node.folder.part.StoreParts;
+import coffer.node.index.StoppedIndex;
 import coffer.node.peer.Member;
 import coffer.node.peer.tls.ClusterAuthority;
 import java.nio.file.Path;
@@ -53,6 +54,9 @@ public final class ClusterFolder implements LocalCluster.Commands {
     var cluster =
         settings.cluster().orElseThrow(() -> new StartException("init needs --cluster-host"));
     try (var home = Home.choose(settings, Set.of())) {
+      if (DataFolder.exists(settings.data())) {
+        requireReachableBuckets(DataFolder.openUnlocked(settings.data()), settings.zone());
+      }
       home.endMirrors();
     }
     StoreParts.requireStoreOrNew(settings.data(), settings.store());
@@ -68,6 +72,26 @@ public final class ClusterFolder implements LocalCluster.Commands {
       folder.save(new Place(cluster.host(), cluster.portOrDefault(), true, true));
     }
     return token(settings, clock);
+  }
+
+  /**
+   * Refuses to turn a standalone store into a cluster that could not reach all its buckets. A
+   * standalone node keeps every directory bucket in its own zone's group, but a cluster looks in
+   * the zone that the name gives, and there is no way back.
+   */
+  static void requireReachableBuckets(DataFolder folder, String zone) {
+    if (folder.place().isPresent()) {
+      return;
+    }
+    var stranded = StoppedIndex.bucketsOfOtherZones(folder.path(), zone);
+    if (!stranded.isEmpty()) {
+      throw new StartException(
+          ("a cluster could not reach these directory buckets, because their names do not have this"
+                  + " node's zone %s: %s. Start without --cluster-host. Then copy their objects to"
+                  + " other buckets and delete them, or make a backup and restore it into a new"
+                  + " cluster with their zones")
+              .formatted(zone, String.join(", ", stranded)));
+    }
   }
 
   /** Creates a join token for the cluster of a data folder, which a running node may be using. */

@@ -251,6 +251,7 @@ public final class Node implements AutoCloseable {
     store = Optional.of(folder.clusterId());
 
     if (several) {
+      ClusterFolder.requireReachableBuckets(folder, settings.zone());
       home.endMirrors();
     }
     var fence = new Fence(folder);
