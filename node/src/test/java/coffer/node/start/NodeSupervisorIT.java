@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,11 +69,11 @@ final class NodeSupervisorIT {
   @Test
   void partThatAsksForARestartDuringTheStopIsNotBlocked() {
     var options = NodeOptions.parse("--data", folder.toString(), "--port", "0");
-    var duringStop = new ThreadLocal<Runnable>();
+    var duringStop = new ConcurrentHashMap<Thread, Runnable>();
     // The stop reads the clock, and there waits for another thread, as it does for a worker.
     InstantSource clock =
         () -> {
-          Optional.ofNullable(duringStop.get()).ifPresent(Runnable::run);
+          Optional.ofNullable(duringStop.remove(Thread.currentThread())).ifPresent(Runnable::run);
           return Instant.now();
         };
     var returned = new CompletableFuture<Boolean>();
@@ -80,9 +81,9 @@ final class NodeSupervisorIT {
         new NodeSupervisor(
             NodeConfiguration.of(options, Map.of()), clock.withZone(ZoneOffset.UTC))) {
       supervisor.start();
-      duringStop.set(
+      duringStop.put(
+          Thread.currentThread(),
           () -> {
-            duringStop.remove();
             Thread.ofPlatform()
                 .start(
                     () -> {
