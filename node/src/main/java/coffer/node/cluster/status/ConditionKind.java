@@ -30,6 +30,10 @@ public enum ConditionKind {
       Severity.ERROR,
       "Do not erase these nodes. Choose the side to keep: see \"Diverged replicas\" in"
           + " docs/operate/recovery.md."),
+  INVARIANT_VIOLATED(
+      Severity.ERROR,
+      "Save the logs of these nodes, make a backup, and report the bug: see \"A violated"
+          + " invariant\" in docs/operate/recovery.md."),
   LOG_STOPPED(
       Severity.ERROR,
       "Look for a full or failing disk in the node's log. The node restarts itself when the disk"
@@ -113,11 +117,12 @@ public enum ConditionKind {
           + " are repaired first."),
   BLOBS_DEGRADED(
       Severity.WARNING,
-      "Running nodes with free space repair their copies automatically. Do not stop another node"
-          + " until they have finished."),
+      "Running nodes with free space rebuild their copies and shards automatically. Do not stop"
+          + " another node until they have finished."),
   COPIES_DAMAGED(
       Severity.WARNING,
-      "Check the disk. A damaged copy is replaced as soon as an intact one is reachable."),
+      "Check the disk. A damaged copy or shard is rebuilt as soon as enough intact ones are"
+          + " reachable."),
   INDEX_REPAIRING(Severity.WARNING, "Check the disk, and keep the other nodes running."),
   BLOBS_MISPLACED(
       Severity.WARNING, "Wait: the nodes copy them automatically if they have free space."),
