@@ -23,7 +23,7 @@ BIN = Path(__file__).resolve().parent
 PROGRAM = Path(sys.argv[0]).name
 INSIDE = "BENCH_MINIO_NAMESPACE"
 ADDRESS = "10.9.0.1"
-COFFER_PORT, PEER_PORT = 9000, 9500
+COFFER_PORT, BEFORE_PORT, PEER_PORT = 9000, 9200, 9500
 CERTIFICATE, KEY = "public.crt", "private.key"
 WAIT_SECONDS_MAX = 1800
 
@@ -111,20 +111,21 @@ def folders(drives: list[Path]) -> list[str]:
     return ["--data", str(drives[0]), *(f"--drive={drive}" for drive in drives[1:])]
 
 
-def start_coffer(server: Server) -> None:
-    coffer = str(BIN / "coffer")
+def start_coffer(server: Server, programs: Path = BIN) -> None:
+    coffer = str(programs / "coffer")
+    port = int(server.urls[0].rpartition(":")[2])
     join: list[str] = []
     for node, drives in enumerate(server.drives):
         place = [f"--zone=zone{node + 1}-az1"]
         if len(server.drives) > 1:
-            place += [f"--cluster-host={ADDRESS}", f"--cluster-port={9100 + 10 * node}"]
-        words = [coffer, "serve", *folders(drives), f"--host={ADDRESS}", f"--port={COFFER_PORT + node}", *place, *join]
+            place += [f"--cluster-host={ADDRESS}", f"--cluster-port={port + 100 + 10 * node}"]
+        words = [coffer, "serve", *folders(drives), f"--host={ADDRESS}", f"--port={port + node}", *place, *join]
         if server.certificates:
             words += [f"--tls-certificate-file={server.certificates / CERTIFICATE}", f"--tls-key-file={server.certificates / KEY}"]
         if node == 0 and len(server.drives) > 1:
             printed = subprocess.check_output([coffer, "init", f"--data={drives[0]}", *place], text=True)
             values = dict(line.split(" ", 1) for line in printed.splitlines() if " " in line)
-            join = [f"--join={ADDRESS}:9100", f"--cluster-id={values['cluster']}", f"--token={values['token']}"]
+            join = [f"--join={ADDRESS}:{port + 100}", f"--cluster-id={values['cluster']}", f"--token={values['token']}"]
         launch(server, words, {})
         wait_for_page(server, node, "/-/ready")
     wait_for_page(server, 0, "/-/status", '"healthy":true')

@@ -110,6 +110,9 @@ final class BenchmarkRun implements AutoCloseable {
     if (requested.second().isPresent()) {
       sides.add(side(requested.second().get(), requested.secondPids()));
     }
+    if (requested.before().isPresent()) {
+      sides.add(side(requested.before().get(), List.of()));
+    }
     printIdle(sides);
     return sides;
   }

@@ -209,6 +209,12 @@ public final class BenchmarkOptions {
 
     @Option(names = "--vs-name", paramLabel = "NAME", description = "see --name (default: B)")
     String name = "B";
+
+    @Option(
+        names = "--before",
+        paramLabel = "URL,..",
+        description = "with --vs, endpoints of a third server: an earlier build of the first")
+    Optional<String> before = Optional.empty();
   }
 
   /** The limits that results are compared with. */

@@ -14,9 +14,14 @@ import java.util.Optional;
  * @param firstPids processes of the first side; empty for local processes that listen at its
  *     endpoints
  * @param secondPids the same for the second side
+ * @param before an earlier build of the first server, which has the same options
  */
 public record Sides(
-    Target first, List<Long> firstPids, Optional<Target> second, List<Long> secondPids) {
+    Target first,
+    List<Long> firstPids,
+    Optional<Target> second,
+    List<Long> secondPids,
+    Optional<Target> before) {
 
   /**
    * @param environment the variables with the credentials
@@ -25,6 +30,9 @@ public record Sides(
   public static Sides of(BenchmarkOptions options, Map<String, String> environment) {
     var server = options.server;
     var compared = options.second.endpoints;
+    if (options.second.before.isPresent() && compared.isEmpty()) {
+      throw new IllegalArgumentException("--before needs --vs; for two servers, use --vs alone");
+    }
     var first =
         new Target(
             server.name.orElse(compared.isPresent() ? "A" : "server"),
@@ -38,7 +46,8 @@ public record Sides(
         first,
         pids("--pids", server.pids),
         compared.map(endpoints -> second(options.second, endpoints, environment, first)),
-        pids("--vs-pids", options.second.pids));
+        pids("--vs-pids", options.second.pids),
+        options.second.before.map(endpoints -> first.at("before", Endpoint.list(endpoints))));
   }
 
   /** Creates the second target; its defaults are the options of the first. */

@@ -15,6 +15,10 @@ import java.util.stream.Collectors;
 /** The report on the console, as text tables. */
 public final class ConsoleReport {
   private static final int NAME_CHARS_MAX = 16;
+  private static final int MIB = 1 << 20;
+
+  /** With fewer turns, the confidence interval of a median would be the whole range. */
+  private static final int INTERVAL_TURNS_MIN = 9;
 
   private final PrintStream out;
 
@@ -68,10 +72,25 @@ public final class ConsoleReport {
       ratios(measured, i);
     }
     for (var side : measured.sides()) {
+      if (measured.testCase().bytes() >= MIB) {
+        costsPerMib(side);
+      }
       var shares = shares(reported.shares(), side);
       if (!shares.isEmpty()) {
         out.println(name(side.name()) + ": " + shares);
       }
+    }
+  }
+
+  private void costsPerMib(CaseResult.SideResult side) {
+    double millis = side.perByte(turn -> turn.cpuMicros() * turn.operations()) * MIB / 1e3;
+    if (Double.isFinite(millis)) {
+      out.printf(
+          "%s, per MiB: %s ms of CPU time; system calls read %s MiB and write %s%n",
+          name(side.name()),
+          Metric.number(millis),
+          ratio(side.perByte(turn -> turn.disk().readCallBytes())),
+          ratio(side.perByte(turn -> turn.disk().writeCallBytes())));
     }
   }
 
@@ -81,6 +100,11 @@ public final class ConsoleReport {
     out.println(row("  from", figure -> ratio(measured.ratio(index, figure).low())));
     out.println(row("  to", figure -> ratio(measured.ratio(index, figure).high())));
     out.println(row("  every pair agrees", figure -> agreement(measured.ratio(index, figure))));
+    if (measured.first().turns().size() >= INTERVAL_TURNS_MIN) {
+      Function<Metric, Spread> interval = figure -> measured.ratioInterval(index, figure);
+      out.println(row("  95 % from", figure -> figure.text(interval.apply(figure).low())));
+      out.println(row("  95 % to", figure -> figure.text(interval.apply(figure).high())));
+    }
   }
 
   private static String agreement(Spread ratio) {

@@ -2,6 +2,7 @@ package coffer.bench.turn;
 
 import coffer.bench.work.Case;
 import java.util.List;
+import java.util.function.ToDoubleFunction;
 
 /**
  * The results of all turns of a case.
@@ -23,6 +24,11 @@ public record CaseResult(Case testCase, List<SideResult> sides) {
       return figure.over(turns);
     }
 
+    /** Returns a cost for each byte of content in all turns, so that rare work counts too. */
+    public double perByte(ToDoubleFunction<Turn> cost) {
+      return turns.stream().mapToDouble(cost).sum() / turns.stream().mapToLong(Turn::bytes).sum();
+    }
+
     private List<Double> values(Metric figure) {
       return turns.stream().map(figure::of).toList();
     }
@@ -35,5 +41,10 @@ public record CaseResult(Case testCase, List<SideResult> sides) {
   /** Returns the ratio of the side at {@code index} to the first, for each pair of turns. */
   public Spread ratio(int index, Metric figure) {
     return Spread.ofRatios(first().values(figure), sides.get(index).values(figure));
+  }
+
+  /** Returns the median of {@link #ratio} with its 95 % confidence interval. */
+  public Spread ratioInterval(int index, Metric figure) {
+    return Spread.ofMedian(Spread.ratios(first().values(figure), sides.get(index).values(figure)));
   }
 }

@@ -46,7 +46,9 @@ public final class InterleavedTurns {
       }
     }
     for (int number = 1; number <= turns; number++) {
-      for (int i = 0; i < sides.size(); i++) {
+      for (int place = 0; place < sides.size(); place++) {
+        // Three sides go A B C A C B, so that each follows both others equally often.
+        int i = number % 2 == 0 && place > 0 ? sides.size() - place : place;
         var turn = turn(sides.get(i), workloads.get(i));
         measured.get(i).add(turn);
         listener.turned(testCase, sides.get(i), number, turn);
@@ -80,12 +82,19 @@ public final class InterleavedTurns {
 
   private static Turn.Disk disk(Side side) {
     return side.processes().known()
-        ? new Turn.Disk(side.processes().writtenBytes(), DiskFlushes.count())
+        ? new Turn.Disk(
+            side.processes().writtenBytes(),
+            DiskFlushes.count(),
+            side.processes().readBytes(),
+            side.processes().writeCallBytes())
         : Turn.Disk.UNKNOWN;
   }
 
   private static Turn.Disk since(Turn.Disk before, Turn.Disk after) {
     return new Turn.Disk(
-        after.writtenBytes() - before.writtenBytes(), after.flushes() - before.flushes());
+        after.writtenBytes() - before.writtenBytes(),
+        after.flushes() - before.flushes(),
+        after.readCallBytes() - before.readCallBytes(),
+        after.writeCallBytes() - before.writeCallBytes());
   }
 }

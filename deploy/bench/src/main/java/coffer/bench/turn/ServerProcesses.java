@@ -151,10 +151,14 @@ public final class ServerProcesses {
    * @throws UncheckedIOException if one has ended
    */
   public long writtenBytes() {
+    return ioCounter("write_bytes:");
+  }
+
+  private long ioCounter(String name) {
     return processes.stream()
         .map(process -> process.resolve("io"))
         .filter(Files::isReadable)
-        .mapToLong(io -> number(io, "write_bytes:"))
+        .mapToLong(io -> number(io, name))
         .sum();
   }
 
@@ -165,7 +169,12 @@ public final class ServerProcesses {
    * @throws UncheckedIOException if one has ended
    */
   public long readBytes() {
-    return processes.stream().mapToLong(process -> number(process.resolve("io"), "rchar:")).sum();
+    return ioCounter("rchar:");
+  }
+
+  /** Returns the same as {@link #readBytes} for {@code write} and its variants. */
+  public long writeCallBytes() {
+    return ioCounter("wchar:");
   }
 
   private static long number(Path file, String name) {

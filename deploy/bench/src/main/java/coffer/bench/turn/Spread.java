@@ -28,11 +28,16 @@ public record Spread(double median, double low, double high) {
    * Adjacent turns have similar conditions, so that their ratio varies less than either value.
    */
   public static Spread ofRatios(List<Double> first, List<Double> second) {
+    return of(ratios(first, second));
+  }
+
+  /** Divides each value of the second side by that of the first side in the same round. */
+  static List<Double> ratios(List<Double> first, List<Double> second) {
     var ratios = new ArrayList<Double>();
     for (int i = 0; i < first.size(); i++) {
       ratios.add(second.get(i) / first.get(i));
     }
-    return of(ratios);
+    return ratios;
   }
 
   /**
@@ -40,6 +45,9 @@ public record Spread(double median, double low, double high) {
    * more turns where the range widens. It is the range for up to eight values.
    */
   public static Spread ofMedian(List<Double> values) {
+    if (values.contains(Double.NaN)) {
+      return of(values);
+    }
     var sorted = values.stream().sorted().toList();
     int count = sorted.size();
     // The number of values below the true median is binomial, with a deviation of √count / 2.

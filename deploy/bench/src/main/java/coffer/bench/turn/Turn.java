@@ -24,13 +24,16 @@ public record Turn(
     Disk disk) {
 
   /**
-   * The use of disks in a turn.
+   * The use of disks and sockets in a turn.
    *
    * @param writtenBytes by all server processes; NaN if unknown
    * @param flushes of all disks of this machine, whoever asked for them; NaN if unknown
+   * @param readCallBytes what the servers have read from files and sockets; NaN if unknown
+   * @param writeCallBytes what they have written to files and sockets; NaN if unknown
    */
-  public record Disk(double writtenBytes, double flushes) {
-    public static final Disk UNKNOWN = new Disk(Double.NaN, Double.NaN);
+  public record Disk(
+      double writtenBytes, double flushes, double readCallBytes, double writeCallBytes) {
+    public static final Disk UNKNOWN = new Disk(Double.NaN, Double.NaN, Double.NaN, Double.NaN);
   }
 
   /** Returns the number of successful operations. */

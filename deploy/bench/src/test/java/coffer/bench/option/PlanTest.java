@@ -94,6 +94,16 @@ final class PlanTest {
   }
 
   @Test
+  void earlierBuildHasTheOptionsOfTheFirstSide() {
+    var line = parse("--sse s3 --vs http://b:2 --vs-sse kms --before http://c:3");
+    var before = Sides.of(line, KEYS).before().orElseThrow();
+    assertEquals("s3", before.encryption().word());
+    assertEquals(3, before.endpoints().getFirst().port());
+    assertThrows(
+        IllegalArgumentException.class, () -> Sides.of(parse("--before http://c:3"), KEYS));
+  }
+
+  @Test
   void credentialsComeFromTheEnvironment() {
     var line = parse("--vs http://b:2");
     assertThrows(IllegalArgumentException.class, () -> Sides.of(line, Map.of()));

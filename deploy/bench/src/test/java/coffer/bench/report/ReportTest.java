@@ -20,8 +20,10 @@ import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
@@ -79,6 +81,22 @@ final class ReportTest {
             + "1000,0,500.000,2.048,1.000,3.000,3.000,3.000,,,,,,,",
         line.replaceAll("(1|3)\\.00\\d", "$1.000"));
     assertEquals(CsvFile.header().split(",").length, line.split(",", -1).length - 1);
+  }
+
+  @Test
+  void manyTurnsGiveAnIntervalThatIgnoresADisturbedOne() {
+    var steady = Collections.nCopies(20, turn(1_000, 100));
+    var slower =
+        IntStream.range(0, 20).mapToObj(at -> turn(1_000, at == 0 ? 50 : 100 + at)).toList();
+    var sides = List.of(new SideResult("A", steady), new SideResult("B", slower));
+    var result = new CaseResult(new Case(Work.GET, 1 << 20, 1), sides);
+    var out = new ByteArrayOutputStream();
+    new ConsoleReport(new PrintStream(out))
+        .summary(new CaseReport(result, UNKNOWN, ScalePoint.NONE));
+    var lines = out.toString().lines().toList();
+    assertTrue(lines.get(10).matches(" *95 % from +1.000 .* 1.050 +- +-"), lines.get(10));
+    assertTrue(lines.get(11).matches(" *95 % to +1.000 .* 1.140 +- +-"), lines.get(11));
+    assertTrue(lines.get(12).startsWith("A, per MiB: 25.60 ms of CPU time;"), lines.get(12));
   }
 
   @Test
