@@ -75,6 +75,8 @@
     <logback.version>1.5.20</logback.version>
     <!-- The AWS SDK's asynchronous client, which tests use, brings the same. -->
     <netty.version>4.1.138.Final</netty.version>
+    <!-- The version that Netty's own pom names. -->
+    <netty-tcnative.version>2.0.84.Final</netty-tcnative.version>
     <nimbus-jose-jwt.version>10.11.1</nimbus-jose-jwt.version>
     <nullaway.version>0.14.3</nullaway.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
@@ -231,6 +233,12 @@
         <groupId>io.netty</groupId>
         <artifactId>netty-handler</artifactId>
         <version>${netty.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-tcnative-boringssl-static</artifactId>
+        <version>${netty-tcnative.version}</version>
+        <classifier>linux-x86_64</classifier>
       </dependency>
       <dependency>
         <groupId>org.apache.pekko</groupId>

@@ -5,6 +5,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.AttributeKey;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
 import java.util.List;
@@ -12,6 +13,9 @@ import java.util.concurrent.ExecutionException;
 
 /** An accepted connection that can leave its event loop for a thread. Netty still closes it. */
 final class DetachableChannel extends NioSocketChannel {
+  /** Marks a connection whose TLS engine is BoringSSL's. */
+  static final AttributeKey<Boolean> NATIVE_ENGINE = AttributeKey.valueOf("native TLS engine");
+
   /** The listening socket that accepts them. */
   static final class Listener extends NioServerSocketChannel {
     @Override
@@ -40,7 +44,7 @@ final class DetachableChannel extends NioSocketChannel {
       var tls = eventLoop().submit(() -> pipeline().remove(SslHandler.class)).get();
       deregister().get();
       javaChannel().configureBlocking(true);
-      return new TlsChannel(javaChannel(), tls.engine());
+      return new TlsChannel(javaChannel(), tls.engine(), hasAttr(NATIVE_ENGINE));
     } catch (ExecutionException closed) {
       throw new IOException("the connection was closed", closed);
     }

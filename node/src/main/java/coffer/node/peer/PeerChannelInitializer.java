@@ -6,7 +6,6 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpServerCodec;
-import io.netty.handler.ssl.SslHandler;
 import java.time.Duration;
 
 /** The pipeline of connections from other nodes, and its limits. */
@@ -49,10 +48,7 @@ final class PeerChannelInitializer extends ChannelInitializer<SocketChannel> {
       return;
     }
     open.add(channel);
-    var handshake =
-        new SslHandler(
-            new RevocableEngine(tls.serverEngineWithOptionalClientCertificate(), tls::trustIn));
-    handshake.setHandshakeTimeoutMillis(waitMax.toMillis());
+    var handshake = new EngineChoice(tls, waitMax);
     channel
         .pipeline()
         .addLast(
@@ -62,6 +58,6 @@ final class PeerChannelInitializer extends ChannelInitializer<SocketChannel> {
                     .setMaxInitialLineLength(LINE_CHARS_MAX)
                     .setMaxHeaderSize(HEAD_CHARS_MAX)
                     .setMaxChunkSize(CONTENT_BYTES_MAX)),
-            new PeerChannel(calls, () -> NodeTls.peer(handshake.engine().getSession()), waitMax));
+            new PeerChannel(calls, handshake::peer, waitMax));
   }
 }

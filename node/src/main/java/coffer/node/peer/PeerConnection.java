@@ -1,6 +1,7 @@
 package coffer.node.peer;
 
 import coffer.node.peer.PeerException.Kind;
+import coffer.node.peer.tls.NativeEngine;
 import coffer.node.peer.tls.NodeTls;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,8 +11,12 @@ import java.net.UnknownHostException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
 
 /**
  * A client connection to another node, for one exchange or {@link PeerStream} at a time. Blocks;
@@ -19,6 +24,7 @@ import java.util.function.BooleanSupplier;
  */
 final class PeerConnection {
   private final SocketChannel channel;
+  private final CompletableFuture<Void> aborted = new CompletableFuture<>();
   private final long dialled = System.nanoTime();
   private volatile long idleSince = dialled;
   private volatile boolean streams;
@@ -42,7 +48,7 @@ final class PeerConnection {
    *
    * @throws PeerException when the server is another node than {@code to}
    */
-  void connect(NodeTls tls, Member to, int timeoutMillis) throws IOException {
+  void connect(NodeTls tls, Member to, Traffic traffic, int timeoutMillis) throws IOException {
     channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
     var address = new InetSocketAddress(to.host(), to.port());
     if (address.isUnresolved()) {
@@ -51,10 +57,11 @@ final class PeerConnection {
     channel.socket().connect(address, timeoutMillis);
     var context = tls.context();
     current = () -> tls.context().equals(context);
-    var engine = new RevocableEngine(context.createSSLEngine(to.host(), to.port()), tls::trustIn);
-    engine.setUseClientMode(true);
-    engine.setSSLParameters(NodeTls.clientParameters());
-    secured = new TlsChannel(channel, engine);
+    boolean natively = traffic == Traffic.CHUNKS && NativeEngine.isLoaded();
+    var engine =
+        new RevocableEngine(
+            natively ? nativeEngine(tls, to) : jdkEngine(context, to), tls::trustIn);
+    secured = new TlsChannel(channel, engine, natively);
     secured.handshake();
     var name = NodeTls.peer(engine.getSession());
     if (name.filter(found -> found.node().equals(to.nodeId()) && found.zone().equals(to.zone()))
@@ -62,6 +69,19 @@ final class PeerConnection {
       throw new PeerException(
           Kind.UNREACHED, 0, "the address belongs to another node than " + to.nodeId());
     }
+  }
+
+  private SSLEngine nativeEngine(NodeTls tls, Member to) throws SSLException {
+    var owned = NativeEngine.client(tls, to.host(), to.port());
+    var _ = aborted.thenRun(owned::close);
+    return owned.engine();
+  }
+
+  private static SSLEngine jdkEngine(SSLContext context, Member to) {
+    var engine = context.createSSLEngine(to.host(), to.port());
+    engine.setUseClientMode(true);
+    engine.setSSLParameters(NodeTls.clientParameters());
+    return engine;
   }
 
   /**
@@ -110,7 +130,7 @@ final class PeerConnection {
     return secured;
   }
 
-  /** Limits each wait for data; 0 for no limit. */
+  /** Limits each wait for data; 0 for no limit. Not for {@link Traffic#CHUNKS}. */
   void waitAtMost(int millis) throws IOException {
     channel.socket().setSoTimeout(millis);
   }
@@ -148,5 +168,6 @@ final class PeerConnection {
     } catch (IOException ignored) {
       // It is closed either way.
     }
+    aborted.complete(null);
   }
 }

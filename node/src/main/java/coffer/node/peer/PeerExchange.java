@@ -13,6 +13,7 @@ import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -195,7 +196,7 @@ final class PeerExchange {
       // The caller of a stream waits on this thread.
       use(unconnected, traffic != Traffic.STREAMS);
       Timeouts.SHARED.unless(ended, HANDSHAKE_MAX.toNanos(), unconnected::abort);
-      unconnected.connect(tls, to, CONNECT_MILLIS_MAX);
+      unconnected.connect(tls, to, traffic, CONNECT_MILLIS_MAX);
     } catch (SocketTimeoutException unreached) {
       timedOut = true;
       throw unreached;
@@ -309,8 +310,11 @@ final class PeerExchange {
   }
 
   private String describe(Exception cause) {
-    var reason = Reason.of(cause);
-    if (cause instanceof SSLException && reason.contains("Received fatal alert")) {
+    // BoringSSL's engine does not repeat why the trust manager has refused a certificate.
+    var reason =
+        Reason.of(cause.getCause() instanceof CertificateException refusal ? refusal : cause);
+    if (cause instanceof SSLException
+        && (reason.contains("Received fatal alert") || reason.contains("_ALERT_"))) {
       reason = "it refuses the TLS handshake, and its log says why (" + reason + ")";
     }
     return "node " + to.nodeId() + " at " + to.host() + ":" + to.port() + ": " + reason;

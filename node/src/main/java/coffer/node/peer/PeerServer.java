@@ -3,6 +3,7 @@ package coffer.node.peer;
 import coffer.node.peer.Admission.Accepted;
 import coffer.node.peer.Admission.Turned;
 import coffer.node.peer.PeerHandler.Answer;
+import coffer.node.peer.tls.NativeEngine;
 import coffer.node.peer.tls.NodeName;
 import coffer.node.peer.tls.NodeTls;
 import coffer.store.HeapShare;
@@ -73,6 +74,7 @@ public final class PeerServer implements AutoCloseable {
 
   private PeerServer(NodeTls tls, String host, int port, Duration waitMax) throws IOException {
     this.tls = tls;
+    var _ = NativeEngine.load();
     register(Traffic.PING, _ -> CompletableFuture.completedStage(new Answer.Whole(new byte[0])));
     var bound =
         new ServerBootstrap()

@@ -1,13 +1,15 @@
 package coffer.node.peer;
 
+import static coffer.node.peer.Records.RECORD_BYTES;
+
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SocketChannel;
-import java.util.Deque;
-import java.util.concurrent.ConcurrentLinkedDeque;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLEngineResult.Status;
 import javax.net.ssl.SSLException;
@@ -18,83 +20,77 @@ import javax.net.ssl.SSLException;
  * another writes; closing the socket ends their waits.
  */
 final class TlsChannel extends InputStream {
-  /** Room for one record, encrypted or not. */
-  private static final int RECORD_BYTES = 17 * 1024;
+  /** A write takes up to 17 records, because each one wakes the other node. */
+  private static final SpareBuffers BATCHES = new SpareBuffers(18 * RECORD_BYTES);
 
-  private static final int READ_BYTES = 4 * RECORD_BYTES;
-
-  /** Each write wakes the other node. */
-  private static final int BATCH_BYTES = 17 * RECORD_BYTES;
-
-  /** As many as long bodies were ever sent at the same time, the last one used first. */
-  private static final Deque<ByteBuffer> SPARE_BATCHES = new ConcurrentLinkedDeque<>();
+  private static final SpareBuffers SHORT_BATCHES = new SpareBuffers(2 * RECORD_BYTES);
 
   private final SocketChannel socket;
   private final SSLEngine engine;
-
-  /** Unlike the channel, it obeys the socket's timeout. */
-  private final InputStream wire;
-
-  // In the heap, where the JDK's ciphers are fastest.
-  private final ByteBuffer received = ByteBuffer.allocate(READ_BYTES).flip();
+  private final Records records;
   private final ByteBuffer plain = ByteBuffer.allocate(RECORD_BYTES).flip();
-  private final ByteBuffer record = ByteBuffer.allocate(RECORD_BYTES);
 
   /**
    * @param engine new, or one that has consumed all that was read from the socket
+   * @param isNative whether the engine is BoringSSL's
    */
-  TlsChannel(SocketChannel socket, SSLEngine engine) throws IOException {
+  TlsChannel(SocketChannel socket, SSLEngine engine, boolean isNative) throws IOException {
     this.socket = socket;
     this.engine = engine;
-    wire = socket.socket().getInputStream();
+    records = isNative ? new NativeRecords(socket, engine) : new HeapRecords(socket, engine);
   }
 
   void handshake() throws IOException {
     engine.beginHandshake();
+    boolean sendsMore = false;
     while (engine.getHandshakeStatus() != HandshakeStatus.NOT_HANDSHAKING) {
-      if (engine.getHandshakeStatus() == HandshakeStatus.NEED_WRAP) {
-        send(encrypt(ByteBuffer.allocate(0)));
+      if (engine.getHandshakeStatus() == HandshakeStatus.NEED_TASK) {
+        runTasks();
+      } else if (sendsMore || engine.getHandshakeStatus() == HandshakeStatus.NEED_WRAP) {
+        // After its alert, BoringSSL asks for one more call, in which it reports the failure.
+        sendsMore = send(SHORT_BATCHES, ByteBuffer.allocate(0)) == HandshakeStatus.NEED_WRAP;
       } else if (!decryptAhead() && !receive()) {
         throw new EOFException("the connection ended in the TLS handshake");
       }
+    }
+    if (!socket.isOpen()) {
+      // An engine that was freed meanwhile is not handshaking either.
+      throw new ClosedChannelException();
+    }
+  }
+
+  private void runTasks() {
+    for (var task = engine.getDelegatedTask(); task != null; task = engine.getDelegatedTask()) {
+      task.run();
     }
   }
 
   /** Sends a message; a short one takes a single record. */
   void write(byte[] head, byte[] body) throws IOException {
     var parts = new ByteBuffer[] {ByteBuffer.wrap(head), ByteBuffer.wrap(body)};
-    if (body.length < RECORD_BYTES) {
-      while (parts[0].hasRemaining() || parts[1].hasRemaining()) {
-        send(encrypt(parts));
-      }
-      return;
+    while (parts[0].hasRemaining() || parts[1].hasRemaining()) {
+      send(body.length < RECORD_BYTES ? SHORT_BATCHES : BATCHES, parts);
     }
-    var spare = SPARE_BATCHES.poll();
-    var batch = spare == null ? ByteBuffer.allocateDirect(BATCH_BYTES) : spare;
+  }
+
+  /** Sends one batch of records, and returns what the engine needs next. */
+  private HandshakeStatus send(SpareBuffers batches, ByteBuffer... parts) throws IOException {
+    var batch = batches.take();
     try {
-      while (parts[1].hasRemaining()) {
-        batch.clear();
-        while (parts[1].hasRemaining() && batch.remaining() >= RECORD_BYTES) {
-          batch.put(encrypt(parts));
+      SSLEngineResult result;
+      do {
+        result = records.encrypt(parts, batch);
+        if (result.getStatus() != Status.OK) {
+          throw new SSLException("the TLS connection is closed");
         }
-        send(batch.flip());
+      } while (parts[parts.length - 1].hasRemaining() && batch.remaining() >= 2 * RECORD_BYTES);
+      batch.flip();
+      while (batch.hasRemaining()) {
+        socket.write(batch);
       }
+      return result.getHandshakeStatus();
     } finally {
-      SPARE_BATCHES.push(batch);
-    }
-  }
-
-  /** The next record, which may be a message of the engine itself. */
-  private ByteBuffer encrypt(ByteBuffer... parts) throws SSLException {
-    if (engine.wrap(parts, record.clear()).getStatus() != Status.OK) {
-      throw new SSLException("the TLS connection is closed");
-    }
-    return record.flip();
-  }
-
-  private void send(ByteBuffer records) throws IOException {
-    while (records.hasRemaining()) {
-      socket.write(records);
+      batches.give(batch);
     }
   }
 
@@ -146,8 +142,7 @@ final class TlsChannel extends InputStream {
    */
   boolean isSilent() throws IOException {
     socket.configureBlocking(false);
-    int count = socket.read(received.compact());
-    received.flip();
+    int count = records.receive();
     socket.configureBlocking(true);
     while (!plain.hasRemaining()) {
       if (!decryptAhead()) {
@@ -167,14 +162,12 @@ final class TlsChannel extends InputStream {
 
   /** Takes the next record; false if it has not arrived whole, or if none can follow. */
   private boolean decrypt(ByteBuffer into) throws SSLException {
-    if (!received.hasRemaining()) {
+    if (!records.hasReceived()) {
       return false;
     }
-    var result = engine.unwrap(received, into);
+    var result = records.decrypt(into);
     if (result.getHandshakeStatus() == HandshakeStatus.NEED_TASK) {
-      for (var task = engine.getDelegatedTask(); task != null; task = engine.getDelegatedTask()) {
-        task.run();
-      }
+      runTasks();
     }
     return switch (result.getStatus()) {
       case OK -> true;
@@ -185,12 +178,6 @@ final class TlsChannel extends InputStream {
 
   /** Waits for more records; false at the end of the connection. */
   private boolean receive() throws IOException {
-    if (engine.isInboundDone()) {
-      return false;
-    }
-    int kept = received.compact().flip().limit();
-    int count = wire.read(received.array(), kept, READ_BYTES - kept);
-    received.limit(kept + Math.max(count, 0));
-    return count > 0;
+    return !engine.isInboundDone() && records.receive() > 0;
   }
 }

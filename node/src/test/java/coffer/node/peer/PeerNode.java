@@ -2,6 +2,7 @@ package coffer.node.peer;
 
 import coffer.kms.rootkey.RootKey;
 import coffer.node.peer.tls.ClusterAuthority;
+import coffer.node.peer.tls.NativeEngine;
 import coffer.node.peer.tls.NodeName;
 import coffer.node.peer.tls.NodeTls;
 import java.io.IOException;
@@ -24,6 +25,8 @@ public final class PeerNode implements AutoCloseable {
   }
 
   public PeerNode(ClusterAuthority authority, NodeName name) {
+    // Otherwise it would depend on timing which engine a test gets.
+    NativeEngine.load().toCompletableFuture().join();
     tls = new NodeTls(authority, name, List.of("127.0.0.1"));
     try {
       server = PeerServer.bind(tls, "127.0.0.1", 0);

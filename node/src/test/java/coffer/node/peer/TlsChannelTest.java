@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.peer.tls.NativeEngine;
 import coffer.node.peer.tls.NodeName;
 import coffer.node.peer.tls.NodeTls;
 import java.io.EOFException;
@@ -16,9 +17,11 @@ import java.net.Socket;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
@@ -26,39 +29,53 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests against the JDK's own socket. */
+/** Tests of both engines against the JDK's own socket. */
+@ParameterizedClass
+@MethodSource("engines")
 @Timeout(120)
 final class TlsChannelTest {
   private final SocketChannel socket;
+  private final Optional<NativeEngine> boring;
   private final SSLEngine engine;
   private final TlsChannel channel;
   private final Socket wire;
   private final SSLSocket other;
 
-  TlsChannelTest(@TempDir Path folder) throws Exception {
+  TlsChannelTest(boolean natively, @TempDir Path folder) throws Exception {
     var name = new NodeName(PeerNode.CLUSTER, PeerNode.ZONE, "n1");
-    var context = new NodeTls(PeerNode.authority(folder), name, List.of("127.0.0.1")).context();
+    var tls = new NodeTls(PeerNode.authority(folder), name, List.of("127.0.0.1"));
+    var context = tls.context();
     try (var listening = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       socket = SocketChannel.open(listening.getLocalSocketAddress());
       wire = listening.accept();
     }
     other = (SSLSocket) context.getSocketFactory().createSocket(wire, null, true);
-    engine = context.createSSLEngine("127.0.0.1", wire.getLocalPort());
+    other.setNeedClientAuth(true);
+    boring = natively ? Optional.of(NativeEngine.client(tls, "127.0.0.1", 1)) : Optional.empty();
+    engine =
+        boring.map(NativeEngine::engine).orElseGet(() -> context.createSSLEngine("127.0.0.1", 1));
     engine.setUseClientMode(true);
     engine.setSSLParameters(NodeTls.clientParameters());
-    channel = new TlsChannel(socket, engine);
+    channel = new TlsChannel(socket, engine, natively);
     var session = meanwhile(other::getSession);
     channel.handshake();
     session.get();
+  }
+
+  static Stream<Boolean> engines() {
+    return Stream.of(false, NativeEngine.load().toCompletableFuture().join()).distinct();
   }
 
   @AfterEach
   void close() throws IOException {
     socket.close();
     wire.close();
+    boring.ifPresent(NativeEngine::close);
   }
 
   private static <T> FutureTask<T> meanwhile(Callable<T> work) {
@@ -67,7 +84,7 @@ final class TlsChannelTest {
     return task;
   }
 
-  /** The JDK changes keys by itself after 128 GiB. */
+  /** The JDK changes keys by itself after 128 GiB. BoringSSL only follows the other side. */
   @Test
   void bodiesAroundRecordsAndBatchesArriveAcrossKeyUpdates() throws Exception {
     for (int length : new int[] {0, 16_383, 16_384, 17_408, 32_767, 278_527, 1_048_832}) {
@@ -81,7 +98,9 @@ final class TlsChannelTest {
                 other.getOutputStream().write(message);
                 return message.length;
               });
-      engine.beginHandshake();
+      if (boring.isEmpty()) {
+        engine.beginHandshake();
+      }
       channel.write(new byte[] {-7}, body);
       assertEquals(249, channel.read());
       assertArrayEquals(body, channel.readFully(new byte[length]));

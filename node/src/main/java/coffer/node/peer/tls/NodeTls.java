@@ -22,7 +22,8 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * clients of all transports use the new one for new connections. Safe for use by several threads.
  */
 public final class NodeTls {
-  private static final String[] PROTOCOLS = {"TLSv1.3"};
+  static final String PROTOCOL = "TLSv1.3";
+  private static final String[] PROTOCOLS = {PROTOCOL};
 
   /**
    * Life of a session. A resumed session shows no certificate, so it may rely on one of this age.
