@@ -57,6 +57,10 @@ final class TlsRecords {
   TlsRecords(SSLContext context, ByteString prefix) {
     engine = context.createSSLEngine();
     engine.setUseClientMode(false);
+    // Many clients prefer AES-128, which is cheaper for both sides than the JDK's first choice.
+    var parameters = engine.getSSLParameters();
+    parameters.setUseCipherSuitesOrder(false);
+    engine.setSSLParameters(parameters);
     incomplete = prefix;
   }
 

@@ -15,6 +15,7 @@ import java.net.Socket;
 import java.security.KeyStore;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -124,6 +125,21 @@ final class TlsSocketTest {
         IntStream.range(0, 9).<Callable<Boolean>>mapToObj(at -> () -> talk(at, protocol)).toList();
     for (var talk : threads.invokeAll(talks)) {
       assertTrue(talk.get());
+    }
+  }
+
+  @Test
+  void clientChoosesTheCipherSuite() throws IOException {
+    var suites = List.of("TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384");
+    int host = 0;
+    for (var order : List.of(suites, suites.reversed())) {
+      try (var wire = connect()) {
+        // With a host name of its own, it resumes no session.
+        var tls =
+            (SSLSocket) client.getSocketFactory().createSocket(wire, "host" + host++, 1, true);
+        tls.setEnabledCipherSuites(order.toArray(String[]::new));
+        assertEquals(order.getFirst(), tls.getSession().getCipherSuite());
+      }
     }
   }
 
