@@ -189,13 +189,18 @@ final class CodedBlob implements QuorumWriter {
 
   @Override
   public CompletionStage<Void> append(byte[] chunk, int length, Consumer<byte[]> reuse) {
+    return append(new SharedArray(chunk, length, reuse));
+  }
+
+  /** Appends a chunk whose checksum may be known already, and releases it. */
+  CompletionStage<Void> append(SharedArray chunk) {
     var accepted = new CompletableFuture<Void>();
     turns.run(
         () -> {
           paused = false;
-          appended += length;
+          appended += chunk.length;
           boolean last = appended >= storedBytes.orElse(Long.MAX_VALUE);
-          intake.add(new SharedArray(chunk, length, reuse), last, accepted);
+          intake.add(chunk, last, accepted);
         });
     return accepted;
   }

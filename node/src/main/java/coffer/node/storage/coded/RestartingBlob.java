@@ -2,6 +2,7 @@ package coffer.node.storage.coded;
 
 import coffer.kms.stage.Reason;
 import coffer.node.storage.BlobWriter;
+import coffer.node.storage.ShardSums;
 import coffer.node.storage.StorageFailures;
 import coffer.node.storage.replica.QuorumWriter;
 import coffer.node.storage.replica.QuorumWriter.Remains;
@@ -17,7 +18,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,7 +43,7 @@ final class RestartingBlob implements BlobWriter {
   private final Deque<Pending> pending = new ArrayDeque<>();
 
   /** The checksum of the accepted chunks: nothing else would tell that a decoding went wrong. */
-  private final CRC32C sum = new CRC32C();
+  private final ShardSums.Sum sum = new ShardSums.Sum();
 
   private volatile QuorumWriter writer;
   private @Nullable Restart restart;
@@ -52,7 +52,8 @@ final class RestartingBlob implements BlobWriter {
   private int accepted;
   private boolean finishing;
 
-  private record Pending(int number, SharedArray chunk, CompletableFuture<Void> accepted) {}
+  private record Pending(
+      int number, SharedArray chunk, int sum, CompletableFuture<Void> accepted) {}
 
   /**
    * @param opener starts the blob anew, with the redundancy of that moment
@@ -114,13 +115,16 @@ final class RestartingBlob implements BlobWriter {
   @Override
   public CompletionStage<Void> append(byte[] bytes, int length, Consumer<byte[]> reuse) {
     var done = new CompletableFuture<Void>();
+    var chunk = new SharedArray(bytes, length, reuse);
+    // The caller has just filled the array, so the sum is cheapest now.
+    int chunkSum = chunk.sum();
     turns.run(
         () -> {
           if (failure != null) {
             done.completeExceptionally(failure);
             return;
           }
-          pending.add(new Pending(appended++, new SharedArray(bytes, length, reuse), done));
+          pending.add(new Pending(appended++, chunk, chunkSum, done));
           if (restart == null) {
             offer(pending.getLast());
           }
@@ -129,10 +133,16 @@ final class RestartingBlob implements BlobWriter {
   }
 
   private void offer(Pending next) {
-    var chunk = next.chunk.share();
-    unlessLost(
-        writer.append(chunk.bytes, chunk.length, _ -> chunk.release()),
-        () -> acceptUpTo(next.number));
+    unlessLost(appendTo(writer, next.chunk.share()), () -> acceptUpTo(next.number));
+  }
+
+  /** A coded blob gets the array together with its checksum, which it needs too. */
+  private static CompletionStage<Void> appendTo(QuorumWriter to, SharedArray chunk) {
+    return switch (to) {
+      case ReportingWriter reporting -> appendTo(reporting.writer(), chunk);
+      case CodedBlob coded -> coded.append(chunk);
+      default -> to.append(chunk.bytes, chunk.length, _ -> chunk.release());
+    };
   }
 
   /** A failure of the writer's stages is ignored, since its remains tell what follows. */
@@ -150,7 +160,7 @@ final class RestartingBlob implements BlobWriter {
   private void acceptUpTo(int number) {
     for (; accepted <= number; accepted++) {
       var first = pending.removeFirst();
-      sum.update(first.chunk.bytes, 0, first.chunk.length);
+      sum.add(first.sum);
       first.chunk.release();
       first.accepted.complete(null);
     }
@@ -208,7 +218,7 @@ final class RestartingBlob implements BlobWriter {
     private final QuorumWriter next;
     private final Remains remains;
     private final boolean repeats;
-    private final CRC32C copiedSum = new CRC32C();
+    private final ShardSums.Sum copiedSum = new ShardSums.Sum();
     private int copied;
 
     Restart(QuorumWriter next, Remains remains, boolean repeats) {
@@ -228,9 +238,9 @@ final class RestartingBlob implements BlobWriter {
       } else {
         var chunk = read.getFirst();
         copied++;
-        copiedSum.update(chunk);
+        copiedSum.add(chunk, chunk.length);
         // The last chunk finishes the blob, which must not happen with wrong bytes.
-        if (copied == accepted && copiedSum.getValue() != sum.getValue()) {
+        if (copied == accepted && copiedSum.value() != sum.value()) {
           throw new IllegalStateException("blob " + blobId() + " was read back with other bytes");
         }
         step(next.append(chunk, chunk.length), () -> copy(read.subList(1, read.size())));
@@ -250,8 +260,7 @@ final class RestartingBlob implements BlobWriter {
     private void proceed() {
       var first = pending.peek();
       if (first != null) {
-        var chunk = first.chunk.share();
-        step(next.append(chunk.bytes, chunk.length, _ -> chunk.release()), () -> takeOver(1));
+        step(appendTo(next, first.chunk.share()), () -> takeOver(1));
       } else if (finishing) {
         step(next.finish(), () -> takeOver(0));
       } else {

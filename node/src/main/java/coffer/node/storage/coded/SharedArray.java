@@ -1,6 +1,8 @@
 package coffer.node.storage.coded;
 
+import coffer.node.storage.ShardSums;
 import java.util.Arrays;
+import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
@@ -13,6 +15,7 @@ final class SharedArray {
   final int length;
   private final Consumer<byte[]> reuse;
   private final AtomicInteger readers = new AtomicInteger(1);
+  private volatile OptionalInt sum = OptionalInt.empty();
 
   /** The caller is the first reader. */
   SharedArray(byte[] bytes, int length, Consumer<byte[]> reuse) {
@@ -30,6 +33,16 @@ final class SharedArray {
   /** The content, in an array of its length. */
   byte[] exact() {
     return length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
+  }
+
+  /** The CRC32C of the content. The first reader that asks computes it for all. */
+  int sum() {
+    var known = sum;
+    if (known.isEmpty()) {
+      known = OptionalInt.of(ShardSums.Sum.ofCell(bytes, length));
+      sum = known;
+    }
+    return known.getAsInt();
   }
 
   void release() {

@@ -37,10 +37,10 @@ final class StripeEncoder {
     var cells = new ArrayList<SharedArray>(code.width());
     for (int shard = 0; shard < code.width(); shard++) {
       var bytes = all[shard];
-      sums.get(shard).add(bytes, length);
       boolean isChunk = shard < chunks.size() && chunks.get(shard).bytes == bytes;
       cells.add(
           isChunk ? chunks.get(shard).share() : new SharedArray(bytes, length, buffers::give));
+      sums.get(shard).add(cells.getLast().sum());
     }
     chunks.forEach(SharedArray::release);
     return cells;
@@ -49,7 +49,7 @@ final class StripeEncoder {
   /** Counts chunks that were sent as the next cells of the first shards, and get no parity. */
   void addUnencoded(List<SharedArray> chunks) {
     for (int shard = 0; shard < chunks.size(); shard++) {
-      sums.get(shard).add(chunks.get(shard).bytes, chunks.get(shard).length);
+      sums.get(shard).add(chunks.get(shard).sum());
     }
   }
 

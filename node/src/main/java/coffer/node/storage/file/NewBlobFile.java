@@ -24,6 +24,9 @@ public final class NewBlobFile implements AutoCloseable {
   /** Long enough that a seek counts for little. A stalled upload holds as much in advance. */
   private static final int ALLOCATED_CHUNKS = 16;
 
+  /** After this much has been copied, the checksum still finds it in the core's cache. */
+  private static final int SUM_BYTES = 64 * 1024;
+
   private final BlobId blob;
   private final Path path;
   private final FileChannel channel;
@@ -75,8 +78,12 @@ public final class NewBlobFile implements AutoCloseable {
     try {
       for (int from = 0; from < length; from += mode.pieceBytes) {
         int piece = Math.min(mode.pieceBytes, length - from);
-        sum.update(chunk, from, piece);
-        write(channel, buffer.put(chunk, from, piece).flip(), mode.blockBytes);
+        for (int at = from; at < from + piece; at += SUM_BYTES) {
+          int step = Math.min(SUM_BYTES, from + piece - at);
+          buffer.put(chunk, at, step);
+          sum.update(chunk, at, step);
+        }
+        write(channel, buffer.flip(), mode.blockBytes);
         buffer.compact();
       }
       restBytes = buffer.flip().remaining();
