@@ -275,8 +275,9 @@ final class ChunkSearch {
             .or(() -> way(slow::contains));
     if (other.isPresent() && parts.times().mayHedge()) {
       if (takeMemoryNow(other.get().extraBytes())) {
-        slow.forEach(whereabouts::avoid);
-        var _ = result.thenRun(() -> hedged(all));
+        var late = List.copyOf(slow);
+        whereabouts.seemSlow(late);
+        var _ = result.thenRun(() -> hedged(all, late));
         follow(other.get());
         return;
       }
@@ -285,9 +286,11 @@ final class ChunkSearch {
     whenSlow(all, () -> hedge(way, all));
   }
 
-  private void hedged(CompletableFuture<?> first) {
+  private void hedged(CompletableFuture<?> first, List<PlacedPiece> late) {
     if (!first.isDone()) {
       parts.times().refund();
+    } else if (!first.isCompletedExceptionally()) {
+      whereabouts.keptUp(late);
     }
   }
 
@@ -304,10 +307,17 @@ final class ChunkSearch {
       var spent = cells.stream().filter(cell -> !chunks.contains(cell)).toList();
       if (result.complete(new Found(way, chunks))) {
         spent.forEach(resources.buffers()::give);
+        turns.run(() -> reuseCellsBeside(way));
       }
     } catch (RuntimeException failed) {
       fail(StorageFailures.of(failed));
     }
+  }
+
+  /** Returns the arrays of the ways that have lost to the pool, each when its read has ended. */
+  private void reuseCellsBeside(Way winner) {
+    winner.cells().forEach(reads::remove);
+    reads.values().forEach(read -> read.thenAccept(resources.buffers()::give));
   }
 
   private void fail(StoreException error) {

@@ -139,13 +139,16 @@ final class PieceReader implements BlobReader {
     return true;
   }
 
-  /** A whole stripe at once is only for a client that takes it soon, and with memory to spare. */
+  /**
+   * A whole stripe at once is only for a client that takes it soon, and with memory to spare. It
+   * may use more memory than reading ahead, which soon fills its own half on a busy node.
+   */
   private Optional<Way> plan(StoredRange rest) {
     var resources = parts.resources;
     var byParity =
         fast
                 && !distrustsParity
-                && resources.ahead().isHalfFree()
+                && resources.ahead().isQuarterFree()
                 && resources.decoding().isHalfFree()
             ? whereabouts.wayByLocalParity(rest)
             : Optional.<Way>empty();
@@ -208,7 +211,10 @@ final class PieceReader implements BlobReader {
                         : Optional.empty()),
             new CompletableFuture<>());
     kept.gone.thenRun(() -> parts.resources.ahead().release(CHUNK));
-    ahead.put(chunk, kept);
+    var replaced = ahead.put(chunk, kept);
+    if (replaced != null) {
+      replaced.reading.thenRun(() -> replaced.gone.complete(null));
+    }
     Runnable expire =
         () -> {
           ahead.remove(chunk, kept);

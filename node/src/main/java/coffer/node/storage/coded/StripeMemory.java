@@ -54,6 +54,10 @@ final class StripeMemory {
     return left > capacity / 2;
   }
 
+  synchronized boolean isQuarterFree() {
+    return left > capacity / 4;
+  }
+
   /** Whether anybody waits for memory. */
   synchronized boolean isContended() {
     return !waiting.isEmpty();

@@ -42,6 +42,10 @@ final class Whereabouts {
   private final List<PlacedPiece> known;
   private final Set<String> answered = new HashSet<>();
   private final Set<PlacedPiece> avoided = new HashSet<>();
+
+  /** Has a piece once for each second read that is overtaking it, or has overtaken it. */
+  private final List<PlacedPiece> slow = new ArrayList<>();
+
   private final Map<String, CompletionStage<Void>> askedOnce = new HashMap<>();
 
   Whereabouts(Pieces pieces, ClusterView view, Scope scope, String blobId, long blobBytes) {
@@ -92,7 +96,7 @@ final class Whereabouts {
       for (var one : known) {
         if (!excluded.test(one) && (!confirmed || answered.contains(one.node().nodeId()))) {
           all.add(one);
-          if (!avoided.contains(one) && pieces.usable(one.node())) {
+          if (!avoided.contains(one) && !slow.contains(one) && pieces.usable(one.node())) {
             good.add(one);
           }
         }
@@ -106,6 +110,7 @@ final class Whereabouts {
   synchronized Optional<Way> wayByLocalParity(StoredRange range) {
     boolean sound =
         avoided.isEmpty()
+            && slow.isEmpty()
             && answered.isEmpty()
             && known.size() == planned.size()
             && known.stream().allMatch(one -> pieces.usable(one.node()));
@@ -134,6 +139,16 @@ final class Whereabouts {
   /** For the rest of the download, unless there is no other way. */
   synchronized void avoid(PlacedPiece failing) {
     avoided.add(failing);
+  }
+
+  /** Avoids pieces beside which a second read has begun. */
+  synchronized void seemSlow(List<PlacedPiece> late) {
+    slow.addAll(late);
+  }
+
+  /** Undoes one call of {@link #seemSlow}, since the second read was no faster. */
+  synchronized void keptUp(List<PlacedPiece> late) {
+    late.forEach(slow::remove);
   }
 
   /** The nodes that should have the blob, as shards or as copies, and are likely to answer. */

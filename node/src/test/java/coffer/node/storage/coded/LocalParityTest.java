@@ -12,6 +12,7 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Downloads of three stripes through a node with data shard 2 and parity shards 5 and 8. */
@@ -55,6 +56,14 @@ final class LocalParityTest {
     get(cluster.resources.decoding().reserve(128L * CHUNK));
     assertEquals(3 * 4, fetches(0, LENGTH));
     cluster.resources.decoding().release(128L * CHUNK);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"128, 2", "192, 4"})
+  void goesOnWhenReadingAheadHasFilledItsHalfOfTheMemory(long chunks, int fetchesPerStripe) {
+    get(cluster.resources.ahead().reserve(chunks * CHUNK));
+    assertEquals(3L * fetchesPerStripe, fetches(0, LENGTH));
+    cluster.resources.ahead().release(chunks * CHUNK);
   }
 
   @Test

@@ -254,6 +254,20 @@ final class PieceReaderTest {
   }
 
   @Test
+  void shardThatBeatsTheSecondReadIsUsedAgain() {
+    var reader = gateway.blobs.open(REGION, written(LENGTH), LENGTH);
+    cluster.nodes.forEach(node -> node.hangs = _ -> true);
+    var start = cluster.download(reader, new StoredRange(0, 10));
+    cluster.pass(ReadTimes.SLOW_MIN);
+    assertEquals(1 + 5, cluster.calls("read/"));
+    cluster.nodes.forEach(CodedCluster.Node::resume);
+    get(start);
+    get(cluster.download(reader, new StoredRange(0, LENGTH)));
+    assertEquals(0, gateway.blobs.counts().decodings());
+    cluster.assertIdle();
+  }
+
+  @Test
   void slowShardIsAwaitedWhenThereIsNoOtherWay() {
     var blob = written(LENGTH);
     IntStream.range(5, 9).forEach(node -> cluster.node(node).down = true);
