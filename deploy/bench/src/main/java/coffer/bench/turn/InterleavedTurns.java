@@ -36,11 +36,14 @@ public final class InterleavedTurns {
     var workloads = new ArrayList<Workload>();
     var measured = new ArrayList<List<Turn>>();
     for (var side : sides) {
-      var workload = new Workload(side.stage(), testCase, load);
-      workloads.add(workload);
+      workloads.add(new Workload(side.stage(), testCase, load));
       measured.add(new ArrayList<>());
+    }
+    // The side that warms up first meets a cold client. Of three, that is neither of the builds.
+    int first = sides.size() > 2 ? 1 : 0;
+    for (int place = 0; place < sides.size(); place++) {
       if (load.warmupSeconds() > 0) {
-        try (var open = workload.open()) {
+        try (var open = workloads.get((first + place) % sides.size()).open()) {
           open.warmUp();
         }
       }
