@@ -36,17 +36,22 @@ public final class InterleavedTurns {
     var workloads = new ArrayList<Workload>();
     var measured = new ArrayList<List<Turn>>();
     for (var side : sides) {
-      var workload = new Workload(side.stage(), testCase, load);
-      workloads.add(workload);
+      workloads.add(new Workload(side.stage(), testCase, load));
       measured.add(new ArrayList<>());
+    }
+    // The side that warms up first meets a cold client. Of three, that is neither of the builds.
+    int first = sides.size() > 2 ? 1 : 0;
+    for (int place = 0; place < sides.size(); place++) {
       if (load.warmupSeconds() > 0) {
-        try (var open = workload.open()) {
+        try (var open = workloads.get((first + place) % sides.size()).open()) {
           open.warmUp();
         }
       }
     }
     for (int number = 1; number <= turns; number++) {
-      for (int i = 0; i < sides.size(); i++) {
+      for (int place = 0; place < sides.size(); place++) {
+        // Three sides go A B C A C B, so that each follows both others equally often.
+        int i = number % 2 == 0 && place > 0 ? sides.size() - place : place;
         var turn = turn(sides.get(i), workloads.get(i));
         measured.get(i).add(turn);
         listener.turned(testCase, sides.get(i), number, turn);
@@ -80,12 +85,19 @@ public final class InterleavedTurns {
 
   private static Turn.Disk disk(Side side) {
     return side.processes().known()
-        ? new Turn.Disk(side.processes().writtenBytes(), DiskFlushes.count())
+        ? new Turn.Disk(
+            side.processes().writtenBytes(),
+            DiskFlushes.count(),
+            side.processes().readBytes(),
+            side.processes().writeCallBytes())
         : Turn.Disk.UNKNOWN;
   }
 
   private static Turn.Disk since(Turn.Disk before, Turn.Disk after) {
     return new Turn.Disk(
-        after.writtenBytes() - before.writtenBytes(), after.flushes() - before.flushes());
+        after.writtenBytes() - before.writtenBytes(),
+        after.flushes() - before.flushes(),
+        after.readCallBytes() - before.readCallBytes(),
+        after.writeCallBytes() - before.writeCallBytes());
   }
 }

@@ -20,6 +20,10 @@ final class ReportingWriter implements QuorumWriter {
     this.report = report;
   }
 
+  QuorumWriter writer() {
+    return writer;
+  }
+
   @Override
   public CompletionStage<Void> finish() {
     return writer.finish().thenRun(this::reportFlushed);

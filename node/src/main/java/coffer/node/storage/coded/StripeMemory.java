@@ -35,6 +35,10 @@ final class StripeMemory {
     return left.get() > capacity / 2;
   }
 
+  boolean isQuarterFree() {
+    return left.get() > capacity / 4;
+  }
+
   /** Whether anybody waits for memory. */
   boolean isContended() {
     return queue.isContended();
