@@ -43,7 +43,7 @@ public record CryptoLibrary(Optional<Provider> provider) {
   }
 
   private static CryptoLibrary load() {
-    try {
+    try (var _ = new UnpackFolder("com.amazon.corretto.crypto.provider.tmpdir")) {
       var found =
           ServiceLoader.load(Provider.class).stream()
               .filter(provider -> provider.type().getName().equals(NATIVE))
