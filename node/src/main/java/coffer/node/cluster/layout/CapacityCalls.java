@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** The calls between nodes for what they hold and can hold, both sides. Bodies are JSON. */
 final class CapacityCalls implements PeerHandler {
@@ -93,6 +94,14 @@ final class CapacityCalls implements PeerHandler {
                     .map(node -> ask(node, STORED + scope.id(), STORED_TIMEOUT, StoredBytes.class))
                     .flatMap(answer -> answer.join().stream())
                     .findFirst());
+  }
+
+  /** As {@link Region#unreachable}. Never blocks. */
+  Set<String> unreachable() {
+    return members.all().stream()
+        .filter(node -> !isSelf(node) && !calls.reachable(node))
+        .map(Member::nodeId)
+        .collect(Collectors.toSet());
   }
 
   private Optional<StoredBytes> counted(Scope scope) {

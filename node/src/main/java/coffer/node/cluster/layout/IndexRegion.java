@@ -39,6 +39,11 @@ record IndexRegion(IndexNode index, CapacityCalls calls) implements Region {
   }
 
   @Override
+  public Set<String> unreachable() {
+    return calls.unreachable();
+  }
+
+  @Override
   public Map<String, NodeCapacity> capacities() {
     return calls.capacities();
   }

@@ -54,7 +54,7 @@ final class LayoutKeeper {
    */
   synchronized boolean keep() {
     if (!region.leads() || !region.supportsLayouts()) {
-      seen = new Observations(outAfter);
+      follow();
       planned = Optional.empty();
       return false;
     }
@@ -77,6 +77,15 @@ final class LayoutKeeper {
       log(members, stored, region.stored());
     }
     return true;
+  }
+
+  /** Keeps counting for how long nodes are away or back, in case this node leads later. */
+  private void follow() {
+    if (region.supportsLayouts()) {
+      seen.follow(region.members(), region.unreachable(), region.stored(), nanos.getAsLong());
+    } else {
+      seen = new Observations(outAfter);
+    }
   }
 
   private static void log(List<Member> members, StoredLayouts before, StoredLayouts after) {

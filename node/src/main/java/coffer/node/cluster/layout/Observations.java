@@ -19,12 +19,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What one leader has seen of the nodes, on its monotonic clock, and the basis of layouts that
- * follows from it. A new leader begins anew, which can only put a node out later. For one thread.
+ * What this node has seen of the others, on its monotonic clock, and the basis of layouts that
+ * follows from it. It also observes while it follows, since frequent elections would otherwise keep
+ * every node from going out. For one thread.
  */
 final class Observations {
   /** Capacities are stored in steps of this part, so that other people's files move no data. */
@@ -65,12 +67,33 @@ final class Observations {
    * @param answers by node id; the other members were silent
    */
   void note(List<Member> members, Map<String, NodeCapacity> answers, long nanos) {
-    nowNanos = nanos;
     latest.putAll(answers);
+    notePresence(members, answers::containsKey, nanos);
+  }
+
+  /**
+   * Takes note of who answers while another node leads, and forgets what only a leader keeps
+   * current.
+   */
+  void follow(List<Member> members, Set<String> unreachable, StoredLayouts stored, long nanos) {
+    Stream.of(latest, differingSinceNanos, heirSinceNanos).forEach(Map::clear);
+    notePresence(members, id -> !unreachable.contains(id), nanos);
+    if (!unreachable.isEmpty()) {
+      // This restarts the time of those who are excused, as all are when this node is cut off.
+      var _ = absent(members, stored.basis(), codeOf(stored));
+    }
+  }
+
+  private static Optional<Code> codeOf(StoredLayouts stored) {
+    return stored.of(new Scope.Region()).flatMap(layout -> layout.current().code());
+  }
+
+  private void notePresence(List<Member> members, Predicate<String> answers, long nanos) {
+    nowNanos = nanos;
     var ids = members.stream().map(Member::nodeId).collect(Collectors.toSet());
     Stream.of(seen, latest, differingSinceNanos).forEach(byNode -> byNode.keySet().retainAll(ids));
     for (var id : ids) {
-      var now = new Seen(answers.containsKey(id), nanos);
+      var now = new Seen(answers.test(id), nanos);
       seen.merge(id, now, (before, _) -> before.up() == now.up() ? before : now);
     }
   }
@@ -117,8 +140,7 @@ final class Observations {
     maintenance.values().removeIf(end -> !end.isAfter(now));
     maintenance.keySet().removeIf(id -> !id.equals(LayoutBasis.ALL_NODES) && !seen.containsKey(id));
     var basis = stored.basis().withMaintenance(maintenance).withCapacities(settled(stored.basis()));
-    var code = stored.of(new Scope.Region()).flatMap(layout -> layout.current().code());
-    return basis.withAbsent(absent(members, basis, code));
+    return basis.withAbsent(absent(members, basis, codeOf(stored)));
   }
 
   /** A silent node keeps its last capacity. */

@@ -24,6 +24,9 @@ interface Region {
 
   StoredLayouts stored();
 
+  /** The ids of the nodes that have stopped answering this one. It asks none of them. */
+  Set<String> unreachable();
+
   /** The capacities of the nodes that answer now, by id. */
   Map<String, NodeCapacity> capacities();
 

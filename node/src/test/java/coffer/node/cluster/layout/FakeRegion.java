@@ -137,6 +137,11 @@ final class FakeRegion implements Region {
   }
 
   @Override
+  public Set<String> unreachable() {
+    return Set.copyOf(silent);
+  }
+
+  @Override
   public Map<String, NodeCapacity> capacities() {
     var answering = new HashMap<>(capacities);
     answering.keySet().removeIf(id -> silent.contains(id) || !members.containsKey(id));

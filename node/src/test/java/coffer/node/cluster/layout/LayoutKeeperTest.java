@@ -103,13 +103,24 @@ final class LayoutKeeperTest {
   }
 
   @Test
-  void oneAnswerOrANewLeaderBeginsTheTimeAnew() {
+  void oneAnswerBeginsTheTimeAnewAndAnElectionDoesNot() {
     var region = FakeRegion.of(1, "a1", "a2", "a3", "a4");
     region.silent.add("a4");
     region.pass(20).silent.clear();
     region.settle().silent.add("a4");
-    region.pass(20).leads = false;
-    region.settle().leads = true;
+    region.pass(10).leads = false;
+    region.pass(10).leads = true;
+    assertEquals(Set.of(), region.pass(9).out());
+    assertEquals(Set.of("a4"), region.pass(1).out());
+  }
+
+  @Test
+  void followerThatWasCutOffPutsNobodyOutEarly() {
+    var region = FakeRegion.of(1, "a1", "a2", "a3", "a4");
+    region.leads = false;
+    region.silent.addAll(List.of("a2", "a3", "a4"));
+    region.pass(60).silent.removeAll(List.of("a2", "a3"));
+    region.leads = true;
     assertEquals(Set.of(), region.pass(29).out());
     assertEquals(Set.of("a4"), region.pass(1).out());
   }
