@@ -5,6 +5,7 @@ import coffer.node.index.record.Garbage;
 import coffer.node.object.hold.BlobsInUse;
 import coffer.node.peer.placement.Scope;
 import coffer.node.runtime.clock.ClockStability;
+import coffer.node.runtime.clock.NodeClock;
 import coffer.node.runtime.clock.QueueHead;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.disk.LocalBlobs;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * The garbage collection of blobs. Blocks.
@@ -30,6 +32,10 @@ import java.util.function.LongSupplier;
  * would be refused on a disk full of garbage. The leader at that time dated it, so a node deletes
  * garbage only after it has led for the whole period itself, by a clock that did not jump. No read
  * outlasts a standalone node, so there it is enough that the clock has not jumped since the start.
+ *
+ * <p>If leaders change more often than that, nothing would ever be deleted. So a new leader that
+ * has run for the period also deletes the garbage that is due by its trusted clock, however far the
+ * clock of another node may be from that.
  *
  * <p>After the grace period, a blob is spared for as long as a node says that it is reading it. Its
  * garbage row stays, so the sweep leaves it alone, and the next pass or leader asks again.
@@ -49,6 +55,9 @@ final class GarbageCollection {
   /** How long a standalone node must have run, if the grace period is longer. */
   static final Duration AFTER_START = Duration.ofMinutes(10);
 
+  /** Each of two nodes may be off by what its trusted clock tolerates. */
+  private static final Duration CLOCKS_APART_MAX = NodeClock.APART_MAX.multipliedBy(2);
+
   private final ObjectIndex index;
   private final BlobStore blobs;
   private final LocalBlobs local;
@@ -56,6 +65,7 @@ final class GarbageCollection {
   private final BlobsInUse inUse;
   private final Duration grace;
   private final InstantSource clock;
+  private final Supplier<Optional<Instant>> trustedTime;
   private final LongSupplier nanoTime;
   private final Map<String, Led> leading = new HashMap<>();
   private final boolean standalone;
@@ -78,6 +88,7 @@ final class GarbageCollection {
       Duration grace,
       boolean standalone,
       InstantSource clock,
+      Supplier<Optional<Instant>> trustedTime,
       LongSupplier nanoTime) {
     this.index = index;
     this.blobs = blobs;
@@ -86,6 +97,7 @@ final class GarbageCollection {
     this.inUse = inUse;
     this.grace = grace;
     this.clock = clock;
+    this.trustedTime = trustedTime;
     this.nanoTime = nanoTime;
     this.standalone = standalone;
     sinceStart = new ClockStability(clock, nanoTime);
@@ -171,14 +183,18 @@ final class GarbageCollection {
       repeated.removeIf(blob -> blob.since().isBefore(from));
       var listed = index.garbage(group, from, BATCH + repeated.size()).toCompletableFuture().join();
       var kept = Collections.min(List.of(graceNow(), graceMax));
-      var now = led.steady().steadyFor(kept, 0).or(GarbageCollection.this::steadySinceStart);
-      if (now.isEmpty()) {
+      var steady = led.steady().steadyFor(kept, 0).or(GarbageCollection.this::steadySinceStart);
+      if (steady.isEmpty()) {
         led.head().forget();
+      }
+      var now = steady.or(() -> earliestOfAnyNode(kept));
+      if (now.isEmpty()) {
         return false;
       }
       var due =
           listed.stream()
               .filter(blob -> isDue(blob, now.get(), kept) && !repeated.contains(blob))
+              .filter(blob -> steady.isPresent() || blob.since().isBefore(now.get()))
               .toList();
       if (due.isEmpty()) {
         return false;
@@ -216,6 +232,14 @@ final class GarbageCollection {
         beyondHead = Optional.of(blob.since());
       }
     }
+  }
+
+  /** Empty until this node has run for the period, in which a backup can renew its hold here. */
+  private Optional<Instant> earliestOfAnyNode(Duration kept) {
+    return trustedTime
+        .get()
+        .filter(_ -> nanoTime.getAsLong() - startedAt >= kept.toNanos())
+        .map(time -> time.minus(CLOCKS_APART_MAX));
   }
 
   private Optional<Instant> steadySinceStart() {

@@ -68,6 +68,7 @@ public final class Housekeeping {
             settings.garbageGrace(),
             standalone,
             time.dates(),
+            time::agreed,
             System::nanoTime);
     workers.every(settings.garbageInterval(), "garbage", garbage::collect);
     workers.every(SCARCE_INTERVAL, "garbage while room is scarce", garbage::collectIfScarce);

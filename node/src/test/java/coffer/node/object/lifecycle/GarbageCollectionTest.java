@@ -30,6 +30,7 @@ final class GarbageCollectionTest {
   private final List<Instant> tombstones = new ArrayList<>();
   private long tombstonesPassed;
   private Instant now = NOW;
+  private Optional<Instant> trustedTime = Optional.empty();
   private long nanos;
   private boolean held;
   private boolean scarce;
@@ -46,6 +47,7 @@ final class GarbageCollectionTest {
           Duration.ofMinutes(10),
           false,
           () -> now,
+          () -> trustedTime,
           () -> nanos);
 
   private void pass(Duration time) {
@@ -94,6 +96,7 @@ final class GarbageCollectionTest {
             Duration.ofDays(2),
             true,
             () -> now,
+            Optional::empty,
             () -> nanos);
     assertEquals(0, restarted.collect());
 
@@ -104,6 +107,22 @@ final class GarbageCollectionTest {
     assertEquals(0, restarted.collect());
     pass(Duration.ofHours(1));
     assertEquals(0, restarted.collect());
+  }
+
+  @Test
+  void newLeaderCollectsWhatIsDueByEveryClock() {
+    garbage.add(new Garbage("lost", NOW.plus(Duration.ofDays(8))));
+    pass(Duration.ofMinutes(30));
+    garbage.add(new Garbage("used", now));
+    trustedTime = Optional.of(now);
+    assertEquals(1, blob.collect());
+    assertEquals(Set.of("young", "lost", "used"), stored);
+  }
+
+  @Test
+  void nodeThatHasJustStartedCollectsNothing() {
+    trustedTime = Optional.of(NOW.plus(Duration.ofDays(1)));
+    assertEquals(0, blob.collect());
   }
 
   @Test
