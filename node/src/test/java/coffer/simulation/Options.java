@@ -1,0 +1,101 @@
+package coffer.simulation;
+
+import coffer.simulation.fault.Fault;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** The arguments of a simulation, each of the form {@code name=value}. The manual lists them. */
+record Options(Map<String, String> values) {
+  private static final Set<String> NAMES =
+      Set.of("seeds", "nodes", "zones", "faults", "steps", "bugs", "shorten", "log");
+
+  static Options parse(List<String> arguments) {
+    var values = new TreeMap<String, String>();
+    for (var argument : arguments) {
+      var sides = argument.split("=", 2);
+      if (sides.length != 2 || !NAMES.contains(sides[0])) {
+        throw new IllegalArgumentException(
+            argument + " is not NAME=VALUE for one of " + new TreeSet<>(NAMES));
+      }
+      values.put(sides[0], sides[1]);
+    }
+    return new Options(values);
+  }
+
+  List<Long> seeds() {
+    return numbers(values.getOrDefault("seeds", "1"));
+  }
+
+  OptionalInt number(String name) {
+    return words(name).mapToInt(Integer::parseInt).findFirst();
+  }
+
+  List<Fault> faults(Optional<PastBug> bug) {
+    if ("all".equals(values.get("faults"))) {
+      return List.of(Fault.values());
+    }
+    return values.containsKey("faults")
+        ? words("faults").map(Fault::valueOf).toList()
+        : bug.map(PastBug::faults).orElse(List.of(Fault.values()));
+  }
+
+  boolean includesStep(long number) {
+    return !values.containsKey("steps") || numbers(values.get("steps")).contains(number);
+  }
+
+  List<PastBug> bugs() {
+    return "all".equals(values.get("bugs"))
+        ? List.of(PastBug.values())
+        : words("bugs").map(PastBug::valueOf).toList();
+  }
+
+  /** How many further runs may be spent on shortening a failure. */
+  int shorteningRuns() {
+    return Integer.parseInt(values.getOrDefault("shorten", "20"));
+  }
+
+  boolean printsLog() {
+    return switch (values.getOrDefault("log", "off")) {
+      case "on" -> true;
+      case "off" -> false;
+      default -> throw new IllegalArgumentException("log must be on or off");
+    };
+  }
+
+  /** The arguments that repeat one run, with its log. */
+  String replaying(Scenario scenario, Optional<PastBug> bug) {
+    var replay = new TreeMap<>(values);
+    var steps = scenario.steps().stream().map(step -> String.valueOf(step.number())).toList();
+    replay.put("seeds", String.valueOf(scenario.seed()));
+    replay.put("steps", steps.isEmpty() ? "0" : String.join(",", steps));
+    replay.putAll(Map.of("shorten", "0", "log", "on"));
+    bug.ifPresent(one -> replay.put("bugs", one.name()));
+    return replay.entrySet().stream().map(Object::toString).collect(Collectors.joining(" "));
+  }
+
+  private Stream<String> words(String name) {
+    return Stream.ofNullable(values.get(name)).flatMap(list -> Stream.of(list.split(",")));
+  }
+
+  /** Parses a list such as {@code 1,4-7}. */
+  private static List<Long> numbers(String list) {
+    var numbers = new ArrayList<Long>();
+    for (var range : list.split(",")) {
+      var ends = Stream.of(range.split("-", 2)).map(Long::valueOf).toList();
+      if (ends.getFirst() > ends.getLast()) {
+        throw new IllegalArgumentException("the range " + range + " is empty");
+      }
+      LongStream.rangeClosed(ends.getFirst(), ends.getLast()).forEach(numbers::add);
+    }
+    return numbers;
+  }
+}

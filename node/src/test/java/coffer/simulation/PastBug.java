@@ -1,0 +1,90 @@
+package coffer.simulation;
+
+import coffer.simulation.fault.Fault;
+import coffer.simulation.jvm.Internals;
+import coffer.simulation.jvm.Patch;
+import coffer.simulation.jvm.Site;
+import coffer.simulation.jvm.hook.Hooks;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Bugs that the product once had, to test the simulation itself. Each turns off the code that fixed
+ * it, and names the faults to which a search for it is limited unless others are given.
+ */
+enum PastBug {
+  /** A removed node went on serving, and acknowledged writes by its old layout. */
+  REMOVED_NODE_SERVES(
+      List.of(Fault.REMOVAL_AND_RETURN),
+      returning("peer.Rosters#excludes", false),
+      returning("index.call.MemberCallers#isJoin", true),
+      skipping("cluster.recover.FenceWatch#ask")),
+
+  /** A leader whose disk hung kept its role, and so stopped all writes. */
+  FROZEN_LEADER_STAYS(
+      List.of(Fault.LEADER_WITHOUT_DISK), skipping("index.log.raft.StalledLeader#check")),
+  /** A leader that only Raft could reach kept its role. */
+  UNCALLABLE_LEADER_STAYS(
+      List.of(Fault.LEADER_WITHOUT_CALLS),
+      returning("cluster.health.IsolatedLeader#shouldHandOver", false)),
+  /** A log that had failed one flush stayed closed until an operator restarted the node. */
+  FAILED_LOG_STAYS_CLOSED(List.of(Fault.FAILING_FLUSHES), skipping("index.DiskFaultHandler#check")),
+  /** A download broke when the grace period of its replaced object ended. */
+  DOWNLOAD_LOSES_ITS_BLOB(
+      List.of(Fault.SLOW_DOWNLOAD),
+      patch("object.hold.ReadHolds#during", arguments -> arguments[2])),
+  /** An upload that waited for its client did not notice that nodes had forgotten its shards. */
+  UPLOAD_MISSES_RESTARTS(
+      List.of(Fault.ROLLING_RESTART),
+      patch("storage.coded.ShardLanes#dropSilent", PastBug::keepIdleShards)),
+  /** Garbage was kept for as long as leaders changed more often than its grace period lasts. */
+  ELECTIONS_KEEP_GARBAGE(
+      List.of(Fault.FREQUENT_ELECTIONS),
+      returning("object.lifecycle.GarbageCollection#earliestOfAnyNode", Optional.empty())),
+  /** Each election restarted the time after which a dead node's data is rebuilt. */
+  ELECTIONS_KEEP_DEAD_NODES(
+      List.of(Fault.FREQUENT_ELECTIONS),
+      returning("cluster.layout.CapacityCalls#unreachable", Set.of())),
+  /** A garbage collection of the leader's JVM caused an election. */
+  PAUSE_DEPOSES_LEADER(
+      List.of(Fault.LEADER_PAUSE), returning("index.log.raft.PausedLeader#denies", false)),
+  /** A drive whose journal had failed one flush took no writes until its node was restarted. */
+  FAILED_DRIVE_STAYS_OUT(
+      List.of(Fault.FAILING_FLUSHES), skipping("storage.disk.StoreRecovery#recover"));
+
+  private final List<Fault> faults;
+  private final List<Patch> patches;
+
+  PastBug(List<Fault> faults, Patch... patches) {
+    this.faults = faults;
+    this.patches = List.of(patches);
+  }
+
+  List<Fault> faults() {
+    return faults;
+  }
+
+  List<Patch> patches() {
+    return patches;
+  }
+
+  private static Object keepIdleShards(Object[] arguments) {
+    var original = Internals.method(arguments[0].getClass(), "dropSilent", 2);
+    return (boolean) arguments[2]
+        ? Internals.call(original, arguments[0], arguments[1], false)
+        : Hooks.PROCEED;
+  }
+
+  private static Patch patch(String method, Patch.Action action) {
+    return new Patch(new Site("coffer.node." + method, false), action);
+  }
+
+  private static Patch returning(String method, Object result) {
+    return patch(method, _ -> result);
+  }
+
+  private static Patch skipping(String method) {
+    return patch(method, _ -> null);
+  }
+}

@@ -1,0 +1,65 @@
+package coffer.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import coffer.simulation.fault.Fault;
+import coffer.simulation.jvm.PatchedJvm;
+import coffer.simulation.jvm.Site;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Tests what the simulation does outside its own JVM. */
+final class ScenarioTest {
+  private static Scenario scenario(String arguments) {
+    var options = Options.parse(List.of(arguments.split(" ")));
+    return Scenario.of(options.seeds().getFirst(), options, Optional.empty());
+  }
+
+  @Test
+  void everyPatchNamesAnExistingMethod() throws IOException {
+    var renamed = new Site("java.lang.Thread#begin", false);
+    var sites = new ArrayList<>(Simulation.sites(List.of(PastBug.values())));
+    sites.add(renamed);
+    assertEquals(List.of(renamed), PatchedJvm.unmatched(sites));
+  }
+
+  @Test
+  void replayArgumentsGiveTheShortenedScenario() {
+    var whole = scenario("seeds=7 nodes=4");
+    var options = Options.parse(List.of("seeds=1-9", "nodes=4"));
+    for (var fewer : List.of(whole.with(whole.steps().subList(2, 4)), whole.with(List.of()))) {
+      assertEquals(fewer, scenario(options.replaying(fewer, Optional.empty())));
+    }
+  }
+
+  @Test
+  void seedsCoverAllFaultsAndSizes() {
+    var all = IntStream.range(0, 5_000).mapToObj(seed -> scenario("seeds=" + seed)).toList();
+    var faults = all.stream().flatMap(one -> one.steps().stream()).map(Scenario.Step::fault);
+    assertEquals(Set.of(Fault.values()), faults.collect(Collectors.toSet()));
+    var sizes = all.stream().mapToInt(one -> one.setup().nodes()).summaryStatistics();
+    assertEquals(List.of(3, 30), List.of(sizes.getMin(), sizes.getMax()));
+  }
+
+  @Test
+  void mistypedArgumentsAreRefused() {
+    for (var wrong : List.of("seed=1", "seeds", "seeds=9-1", "faults=KIL")) {
+      assertThrows(IllegalArgumentException.class, () -> scenario(wrong), wrong);
+    }
+  }
+
+  @Test
+  void shorteningKeepsTheStepsThatMatter() {
+    var steps = IntStream.range(0, 60).boxed().toList();
+    var causes = List.of(7, 41);
+    assertEquals(causes, Shortening.of(steps, 40, fewer -> fewer.containsAll(causes)));
+    assertEquals(steps, Shortening.of(steps, 0, _ -> true));
+  }
+}

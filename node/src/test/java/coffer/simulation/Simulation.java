@@ -1,0 +1,81 @@
+package coffer.simulation;
+
+import ch.qos.logback.core.status.NopStatusListener;
+import coffer.node.peer.SimulatedPeerPort;
+import coffer.simulation.check.Coverage;
+import coffer.simulation.check.RareBranch;
+import coffer.simulation.jvm.Patch;
+import coffer.simulation.jvm.PatchedJvm;
+import coffer.simulation.jvm.Site;
+import coffer.simulation.machine.DiskPatches;
+import coffer.simulation.scheduler.RandomPatches;
+import coffer.simulation.scheduler.ThreadPatches;
+import coffer.simulation.standin.NodePatches;
+import coffer.simulation.standin.RatisPatches;
+import coffer.simulation.standin.ZonePatches;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Starts the simulation's JVM with all patches. */
+final class Simulation {
+  private static final List<Class<?>> STAND_INS =
+      List.of(
+          ThreadPatches.class,
+          RandomPatches.class,
+          DiskPatches.class,
+          SimulatedPeerPort.class,
+          RatisPatches.class,
+          ZonePatches.class,
+          NodePatches.class);
+
+  private static final int SEEDS_WORTH_OPTIMIZING = 10;
+
+  private Simulation() {}
+
+  /** Returns whether all seeds have passed, or all bugs were found. */
+  static boolean run(List<String> arguments, Consumer<String> output)
+      throws IOException, InterruptedException {
+    var options =
+        new ArrayList<>(
+            List.of(
+                "-Dcoffer.isal=false",
+                "-Dcoffer.boringssl=false",
+                "-Dlogback.statusListenerClass=" + NopStatusListener.class.getName(),
+                "-Dcoffer.repair.quiet.ms=15000",
+                "-Dpekko.scheduler.tick-duration=100ms"));
+    if (Options.parse(arguments).seeds().size() < SEEDS_WORTH_OPTIMIZING) {
+      // The options that make the tests' JVM warm up cheaply suit a short run too.
+      ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+          .filter(option -> option.matches("-XX:.?(Compile|Tier|C1).*"))
+          .forEach(options::add);
+    } else {
+      // Only very hot methods repay the time of the optimizing compiler.
+      options.addAll(
+          List.of(
+              "-XX:Tier4InvocationThreshold=15000",
+              "-XX:Tier4MinInvocationThreshold=2000",
+              "-XX:Tier4CompileThreshold=40000",
+              "-XX:MaxInlineLevel=6",
+              "-XX:FreqInlineSize=100"));
+    }
+
+    var program = Stream.concat(Stream.of(Seeds.class.getName()), arguments.stream()).toList();
+    return PatchedJvm.run(sites(Options.parse(arguments).bugs()), options, program, output) == 0;
+  }
+
+  static List<Site> sites(List<PastBug> bugs) {
+    return patches(bugs, new Coverage()).stream().map(Patch::site).toList();
+  }
+
+  static List<Patch> patches(List<PastBug> bugs, Coverage coverage) {
+    var patches = new ArrayList<Patch>();
+    Stream.of(RareBranch.values()).forEach(branch -> patches.add(branch.countedIn(coverage)));
+    bugs.forEach(bug -> patches.addAll(bug.patches()));
+    STAND_INS.forEach(type -> patches.addAll(Patch.declaredIn(type)));
+    return patches;
+  }
+}

@@ -1,0 +1,155 @@
+package coffer.simulation.check;
+
+import coffer.admin.AdminRoute;
+import coffer.node.admin.storage.CheckRoutes;
+import coffer.node.admin.storage.QuarantineRoutes;
+import coffer.node.cluster.check.CheckEvent;
+import coffer.node.cluster.status.ClusterStatus;
+import coffer.node.cluster.status.Condition;
+import coffer.node.cluster.status.ConditionKind;
+import coffer.node.cluster.status.Tolerance;
+import coffer.node.index.IndexNode;
+import coffer.node.storage.disk.LocalBlobs;
+import coffer.simulation.client.Clients;
+import coffer.simulation.cluster.SimulatedCluster;
+import coffer.simulation.cluster.SimulatedNode;
+import coffer.simulation.cluster.Time;
+import coffer.simulation.cluster.Violation;
+import coffer.simulation.scheduler.Scheduler;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Collectors;
+
+/** The promises that need a look at the whole cluster. Each method blocks, or fails the run. */
+public record Checks(SimulatedCluster cluster, Clients clients, Coverage coverage) {
+  private static final Duration RECOVERY_MAX = Duration.ofMinutes(5);
+  private static final Duration IDLE_WINDOW = Duration.ofSeconds(10);
+
+  /** How long the status may take to notice a fault. */
+  private static final Duration NOTICE_MAX = Duration.ofSeconds(20);
+
+  /** Call this when all faults have ended and the clients are paused. */
+  public void requireRecovery() {
+    Time.require("every request gets an answer", RECOVERY_MAX, clients::inProgress);
+    requireHealth();
+    clients.requireServedWithout(List.of());
+    clients.requireLinearizable();
+    requireHealth();
+    requireTrueTolerance();
+  }
+
+  public void requireHealth() {
+    cluster.nodes().forEach(node -> Time.require("every node starts", RECOVERY_MAX, node::absence));
+    Time.require("health returns", RECOVERY_MAX, this::complaints);
+  }
+
+  private List<String> complaints() {
+    var status = status(cluster.any());
+    var complaints = new ArrayList<String>();
+    status.conditions().stream()
+        .filter(condition -> condition.severity() != Condition.Severity.INFO)
+        .forEach(condition -> complaints.add(condition.name() + ": " + condition.summary()));
+    if (status.canFail().now() == null || status.canFail().limit() != null) {
+      complaints.add("the fault tolerance is below its target: " + status.canFail().limit());
+    }
+    return complaints;
+  }
+
+  private ClusterStatus status(SimulatedNode node) {
+    var status = node.status();
+    status.conditions().forEach(condition -> coverage.reached("status: " + condition.name()));
+    if (status.countOf(ConditionKind.SWEEP_PAUSED) > 0) {
+      // A node that has missed the deletion of many of its few blobs asks its operator.
+      cluster.nodes().forEach(each -> each.admin(QuarantineRoutes.RESUME, AdminRoute.NONE));
+    }
+    if (status.countOf(ConditionKind.BLOBS_LOST) > 0) {
+      throw new Violation("no blob is reported lost", List.of(node + ": " + status.blobs()));
+    }
+    return status;
+  }
+
+  /** Reads the status as a monitoring system does, while faults are in force. */
+  public void monitor() {
+    Time.poll(Duration.ZERO, this::complaints);
+  }
+
+  /** Compares the reported fault tolerance with the drives. Faults may be in force. */
+  public void requireTrueTolerance() {
+    Time.require("the reported fault tolerance is true", NOTICE_MAX, this::overstatements);
+  }
+
+  private List<String> overstatements() {
+    try {
+      var asked = cluster.any();
+      var claimed = status(asked).canFail().now();
+      if (claimed == null || claimed.equals(Tolerance.NONE)) {
+        return List.of();
+      }
+      var blobs = clients.blobs(asked);
+      var inventory = Inventory.of(cluster.nodes().stream().filter(SimulatedNode::serves).toList());
+      coverage.reached("check: a reported fault tolerance was compared with the drives");
+      return inventory.contradictions(claimed, blobs);
+    } catch (CompletionException unanswered) {
+      // A node that a fault keeps from answering makes no claim.
+      return List.of();
+    }
+  }
+
+  /** Runs {@code coffer check --deep} until the repair has replaced all that it finds. */
+  public void requireIntactPieces() {
+    Time.require(
+        "damaged pieces are repaired",
+        RECOVERY_MAX,
+        () ->
+            cluster.any().admin(CheckRoutes.CHECK, new CheckRoutes.Extent(null, true)).stream()
+                .filter(event -> !(event instanceof CheckEvent.End))
+                .filter(
+                    event -> !(event instanceof CheckEvent.Progress read && read.badPieces() == 0))
+                .map(CheckEvent::toString)
+                .toList());
+  }
+
+  /** Requires that exactly the pieces of the layout remain, and that the repair then rests. */
+  public void requireRest() {
+    clients.abortUploads();
+    Time.require(
+        "every piece is in its place, and all other space is freed", RECOVERY_MAX, this::disorder);
+    Time.require(
+        "background work stops",
+        RECOVERY_MAX,
+        () -> {
+          long before = coverage.count(RareBranch.PIECE_REWRITTEN);
+          Time.sleep(IDLE_WINDOW);
+          return coverage.count(RareBranch.PIECE_REWRITTEN) == before
+              ? complaints()
+              : List.of("pieces are still written");
+        });
+  }
+
+  private List<String> disorder() {
+    var asked = cluster.any();
+    status(asked);
+    var map = asked.ask(node -> node.get(IndexNode.class).view().map());
+    var names =
+        cluster.nodes().stream()
+            .collect(Collectors.toMap(SimulatedNode::id, SimulatedNode::toString));
+    var wanted = new HashSet<String>();
+    var blobs = clients.blobs(asked);
+    blobs.forEach(
+        (blobId, scope) ->
+            map.slots(scope, blobId)
+                .forEach(slot -> wanted.add(slot.piece().text() + " " + names.get(slot.nodeId()))));
+    // The sweep leaves a blob alone while its id is from the future, as after a jump of the clock.
+    long now = Scheduler.EPOCH.plus(Time.now()).toEpochMilli();
+    var pieces =
+        Inventory.of(cluster.nodes()).pieces().stream()
+            .filter(
+                piece ->
+                    blobs.containsKey(piece.id().blobId())
+                        || LocalBlobs.millisOf(piece.id().blobId()) <= now);
+    return new Inventory(pieces.toList()).differences(wanted);
+  }
+}

@@ -1,0 +1,32 @@
+package coffer.simulation.check;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Counts what runs have reached: faults, rare branches, conditions of the status and warnings. */
+public final class Coverage {
+  private final Map<String, Long> counts = new TreeMap<>();
+
+  public Coverage() {
+    Stream.of(RareBranch.values()).forEach(branch -> counts.put(branch.label(), 0L));
+  }
+
+  public void reached(String what) {
+    counts.merge(what, 1L, Long::sum);
+  }
+
+  long count(RareBranch branch) {
+    return counts.get(branch.label());
+  }
+
+  public List<String> report() {
+    return counts.entrySet().stream()
+        .map(
+            one ->
+                "%8s  %.110s"
+                    .formatted(one.getValue() == 0 ? "never" : one.getValue(), one.getKey()))
+        .toList();
+  }
+}

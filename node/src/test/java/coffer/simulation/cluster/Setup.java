@@ -1,0 +1,50 @@
+package coffer.simulation.cluster;
+
+import java.util.OptionalInt;
+import java.util.random.RandomGenerator;
+
+/**
+ * The shape and the settings of a cluster.
+ *
+ * @param drivesMax each node has between {@code drivesMin} and so many drives, of unequal sizes
+ * @param logEntries after how many entries a Raft log is purged
+ */
+public record Setup(
+    int nodes,
+    int zones,
+    int drivesMin,
+    int drivesMax,
+    int latencyMillis,
+    int outAfterSeconds,
+    int graceSeconds,
+    int logEntries) {
+
+  /** Chooses mostly small clusters, which cost less and have less to spare. */
+  public static Setup random(
+      RandomGenerator random, OptionalInt fixedNodes, OptionalInt fixedZones) {
+    int nodes =
+        fixedNodes.orElse(
+            random.nextInt(40) == 0
+                ? random.nextInt(8, 31)
+                : 3 + random.nextInt(random.nextInt(2, 6)));
+    int drivesMax = random.nextInt(1, nodes > 7 ? 3 : 5);
+    return new Setup(
+        nodes,
+        fixedZones.orElse(random.nextInt(3) > 0 ? 1 : 3),
+        random.nextInt(1, drivesMax + 1),
+        drivesMax,
+        1 << random.nextInt(5),
+        random.nextInt(10, 40),
+        random.nextInt(20, 35),
+        random.nextBoolean() ? 20_000 : 16 << random.nextInt(4));
+  }
+
+  /** The text of the nodes' configuration file. */
+  String configuration() {
+    return """
+    repair.out-after = %ds
+    lifecycle { garbage-interval = 5s, garbage-grace = %ds, quarantine = 60s }
+    """
+        .formatted(outAfterSeconds, graceSeconds);
+  }
+}

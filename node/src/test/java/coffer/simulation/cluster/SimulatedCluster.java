@@ -1,0 +1,111 @@
+package coffer.simulation.cluster;
+
+import coffer.node.index.IndexNode;
+import coffer.node.start.ClusterFolder;
+import coffer.simulation.machine.Host;
+import coffer.simulation.machine.Network;
+import coffer.simulation.scheduler.Scheduler;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/** The nodes that should be members of a cluster, and the network between them. */
+public final class SimulatedCluster {
+  private static final Duration JOIN_MAX = Duration.ofMinutes(3);
+
+  private final Setup setup;
+  private final Network network;
+  private final List<SimulatedNode> nodes = new ArrayList<>();
+  private List<String> invitation = List.of();
+  private int hostsCreated;
+
+  public SimulatedCluster(Setup setup) {
+    this.setup = setup;
+    network = new Network(Duration.ofMillis(setup.latencyMillis()));
+  }
+
+  /** Starts the first node, and has the others join at the same time. Blocks. */
+  public void form(RandomGenerator random) throws IOException {
+    var first = add(random);
+    Time.require("the first node starts", JOIN_MAX, first::absence);
+    var token =
+        first.ask(_ -> ClusterFolder.token(first.configuration().settings(), Clock.systemUTC()));
+    invitation = List.of("--cluster-id", token.clusterId(), "--token", token.token());
+    while (nodes.size() < setup.nodes()) {
+      add(random);
+    }
+    nodes.forEach(node -> Time.require("all nodes join", JOIN_MAX, node::absence));
+  }
+
+  /** Starts a node on a new host, and does not wait for it to join. */
+  public SimulatedNode add(RandomGenerator random) throws IOException {
+    var zone = "zone1-az" + (1 + hostsCreated % setup.zones());
+    var host = new Host(++hostsCreated, network);
+    int drives = random.nextInt(setup.drivesMin(), setup.drivesMax() + 1);
+    for (int drive = 0; drive < drives; drive++) {
+      host.addDevice(driveBytes(random));
+    }
+    var node = new SimulatedNode(host, zone, setup, this::joinOptions);
+    nodes.add(node);
+    node.start();
+    return node;
+  }
+
+  public static long driveBytes(RandomGenerator random) {
+    return random.nextLong(1, 5) << 40;
+  }
+
+  private List<String> joinOptions() {
+    var options = new ArrayList<>(invitation);
+    if (!invitation.isEmpty()) {
+      options.addAll(List.of("--join", any().host().address() + ":" + SimulatedNode.PORT));
+    }
+    return options;
+  }
+
+  /** Notes that the node has been decommissioned. */
+  public void forget(SimulatedNode node) {
+    nodes.remove(node);
+  }
+
+  /** A random node, and one that serves if there is one. */
+  public SimulatedNode any() {
+    return anyBut(List.of());
+  }
+
+  public SimulatedNode anyBut(List<SimulatedNode> avoided) {
+    var serving = nodes.stream().filter(node -> node.serves() && !avoided.contains(node)).toList();
+    var choices = serving.isEmpty() ? nodes : serving;
+    return choices.get(Scheduler.current().random().nextInt(choices.size()));
+  }
+
+  /** A node that believes that it leads the region's group. */
+  public Optional<SimulatedNode> leader() {
+    return nodes.stream()
+        .filter(SimulatedNode::serves)
+        .filter(
+            node ->
+                node.host().process().orElseThrow().get(IndexNode.class).index().leads("region"))
+        .findFirst();
+  }
+
+  public List<SimulatedNode> nodes() {
+    return List.copyOf(nodes);
+  }
+
+  public List<SimulatedNode> nodesIn(String zone) {
+    return nodes.stream().filter(node -> node.zone().equals(zone)).toList();
+  }
+
+  public Network network() {
+    return network;
+  }
+
+  public Setup setup() {
+    return setup;
+  }
+}

@@ -1,0 +1,195 @@
+package coffer.simulation.fault;
+
+import coffer.node.cluster.status.Tolerance;
+import coffer.node.index.IndexNode;
+import coffer.node.index.log.LogPeer;
+import coffer.node.index.record.Garbage;
+import coffer.simulation.cluster.SimulatedCluster;
+import coffer.simulation.cluster.SimulatedNode;
+import coffer.simulation.cluster.Time;
+import coffer.simulation.cluster.Violation;
+import coffer.simulation.machine.Device;
+import coffer.simulation.machine.Network;
+import coffer.simulation.scheduler.Scheduler;
+import coffer.simulation.scheduler.SimulatedProcess;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Faults that hit a healthy cluster alone, so that more than safety can be required during them.
+ */
+final class Drills {
+  private static final Duration TERM = Duration.ofSeconds(7);
+  private static final Duration TIMER_SLACK = Duration.ofSeconds(90);
+
+  private static final Duration SHORT_PAUSE = Duration.ofMillis(1_300);
+  private static final int RESTARTS_MAX = 4;
+
+  private Drills() {}
+
+  /** Cuts the power of as much as the status says can fail, and requires full service. */
+  static void loseWhatIsTolerated(Injection fault) throws IOException {
+    var claimed =
+        Objects.requireNonNullElse(fault.cluster.any().status().canFail().now(), Tolerance.NONE);
+    var nodes = new ArrayList<>(fault.cluster.nodes());
+    Collections.shuffle(nodes, fault.random);
+    var lost =
+        claimed.zones() > 0 && fault.random.nextBoolean()
+            ? fault.cluster.nodesIn(nodes.getFirst().zone())
+            : nodes.subList(0, claimed.nodes());
+    if (!lost.isEmpty()) {
+      // A new object has only a quorum of its pieces at first, so none is written before the loss.
+      fault.clients.setPaused(true);
+      fault.begin(lost);
+      for (var node : lost) {
+        node.cutPower();
+      }
+      fault.clients.requireServedWithout(lost);
+      fault.checks.requireTrueTolerance();
+      lost.forEach(SimulatedNode::start);
+    }
+  }
+
+  static void freezeLeader(Injection fault) {
+    var leader = fault.cluster.leader().orElseGet(fault::victim);
+    var device = leader.host().devices().getFirst();
+    fault.begin(device);
+    device.setMode(Device.Mode.FROZEN);
+    fault.clients.requireServedWithout(List.of(leader));
+    device.setMode(Device.Mode.SOUND);
+  }
+
+  static void blockCallsOfLeader(Injection fault) {
+    var leader = fault.cluster.leader().orElseGet(fault::victim);
+    var cut =
+        new Network.Cut(
+            route -> route.touches(leader.host()) && route.port() == SimulatedNode.PORT);
+    fault.begin(leader);
+    fault.cluster.network().rules().add(cut);
+    fault.clients.requireServedWithout(List.of(leader));
+    fault.cluster.network().rules().remove(cut);
+  }
+
+  static void pauseLeader(Injection fault) {
+    // A leader that has just been elected may still hand over for other reasons.
+    Time.sleep(TERM);
+    var leader = fault.cluster.leader().orElseGet(fault::victim);
+    var process = leader.host().process().orElseThrow();
+    var log = process.get(IndexNode.class).replicas().getFirst().log();
+    fault.begin(leader);
+    var before = log.leadership();
+    process.pause();
+    Time.sleep(SHORT_PAUSE);
+    process.resume();
+    Time.sleep(SHORT_PAUSE);
+    if (before.leader() && !log.leadership().equals(before)) {
+      throw new Violation("a short pause causes no election", List.of(leader + " was deposed"));
+    }
+  }
+
+  /** Restarts other nodes one by one between the chunks of an upload, which must succeed. */
+  static void restartDuringUpload(Injection fault) {
+    var gateway = fault.victim();
+    var others =
+        fault.cluster.nodes().stream().filter(one -> one != gateway).limit(RESTARTS_MAX).toList();
+    var restarted = others.stream().map(_ -> new CompletableFuture<Void>()).toList();
+    var upload = fault.clients.upload(gateway, restarted);
+    fault.begin(others);
+    for (var node : others) {
+      Time.sleep(TERM);
+      node.stop();
+      Time.sleep(TERM);
+      node.start();
+      fault.checks.requireHealth();
+      restarted.get(others.indexOf(node)).complete(null);
+    }
+    Time.retry("an upload outlasts a rolling restart", Duration.ZERO, upload::join);
+  }
+
+  static void deleteDuringDownload(Injection fault) {
+    var gateway = fault.victim();
+    fault.clients.setPaused(true);
+    fault.begin(gateway);
+    var pause = Duration.ofSeconds(fault.cluster.setup().graceSeconds()).plus(TERM.multipliedBy(2));
+    Time.retry(
+        "a download outlasts its object",
+        Duration.ZERO,
+        () -> fault.clients.downloadWhileDeleted(gateway, pause).join());
+  }
+
+  /**
+   * Changes the leader more often than any grace period lasts, and requires that these still end.
+   */
+  static void holdElections(Injection fault) {
+    var cluster = fault.cluster;
+    fault.begin("the region");
+    var elections = Scheduler.current().newProcess("test");
+    elections.spawn(
+        () -> {
+          while (true) {
+            cluster.leader().ifPresent(leader -> leader.send(node -> resign(fault, node)));
+            Time.sleep(TERM);
+          }
+        });
+    Time.sleep(TERM);
+    var garbage = Time.retry("garbage can be listed", TIMER_SLACK, () -> garbage(cluster));
+    // A new leader allows for the clocks of others being half an hour off.
+    Scheduler.current().suspend(Duration.ofHours(1));
+    Time.require(
+        "garbage-grace ends under frequent elections",
+        TIMER_SLACK.plusSeconds(2L * cluster.setup().graceSeconds()),
+        () -> garbage(cluster).stream().filter(garbage::contains).toList());
+    var absent = fault.victim();
+    // The last node of a zone is never put out.
+    if (cluster.nodesIn(absent.zone()).size() > 1) {
+      requireVerdict(cluster, absent);
+    }
+    elections.kill();
+  }
+
+  private static void requireVerdict(SimulatedCluster cluster, SimulatedNode absent) {
+    absent.kill();
+    Time.require(
+        "out-after ends under frequent elections",
+        TIMER_SLACK.plusSeconds(cluster.setup().outAfterSeconds()),
+        () ->
+            cluster.any().status().layout().absent().stream()
+                    .anyMatch(one -> one.node().equals(absent.id()))
+                ? List.of()
+                : List.of("there is no verdict on " + absent));
+    absent.start();
+  }
+
+  private static boolean resign(Injection fault, SimulatedProcess leader) {
+    var log = leader.get(IndexNode.class).replicas().getFirst().log();
+    var heard = log.silences();
+    var others =
+        log.members().voters().stream()
+            .map(LogPeer::id)
+            .filter(id -> heard.getOrDefault(id, TERM).toSeconds() < 1)
+            .toList();
+    return !others.isEmpty() && log.transferLeadership(fault.anyOf(others)) != null;
+  }
+
+  private static List<String> garbage(SimulatedCluster cluster) {
+    return cluster
+        .any()
+        .ask(
+            node ->
+                node.get(IndexNode.class)
+                    .index()
+                    .garbage("region", 1000)
+                    .toCompletableFuture()
+                    .join())
+        .stream()
+        .filter(blob -> blob.since().isBefore(Instant.now()))
+        .map(Garbage::runId)
+        .toList();
+  }
+}

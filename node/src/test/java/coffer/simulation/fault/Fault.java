@@ -1,0 +1,75 @@
+package coffer.simulation.fault;
+
+import coffer.simulation.machine.Device.Mode;
+import java.io.IOException;
+
+/** Something that happens to a cluster. Each action blocks until it has ended its fault again. */
+public enum Fault {
+  KILL(Overlap.ANY, ProcessFaults::kill),
+  POWER_CUT(Overlap.ANY, ProcessFaults::cutPower),
+  BLACKOUT(Overlap.ANY, ProcessFaults::cutPowerOfAll),
+  RESTART(Overlap.ANY, ProcessFaults::restart),
+  CRASH_AT_START(Overlap.ANY, ProcessFaults::crashAtStart),
+  PAUSE(Overlap.ANY, ProcessFaults::pause),
+  CLOCK_JUMP(Overlap.ANY, ProcessFaults::jumpClock),
+  ISOLATION(Overlap.ANY, NetworkFaults::isolate),
+  PARTITION(Overlap.ANY, NetworkFaults::partition),
+  ONE_WAY_CUT(Overlap.ANY, NetworkFaults::cutOneWay),
+  BROKEN_LINK(Overlap.ANY, NetworkFaults::cutLink),
+  CLOSED_PORT(Overlap.ANY, NetworkFaults::closePort),
+  SLOW_NETWORK(Overlap.ANY, NetworkFaults::delay),
+  RESETS(Overlap.ANY, NetworkFaults::reset),
+  SLOW_DRIVE(Overlap.ANY, DriveFaults.in(Mode.SLOW)),
+  FROZEN_DRIVE(Overlap.ANY, DriveFaults.in(Mode.FROZEN)),
+  FULL_DRIVE(Overlap.ANY, DriveFaults.in(Mode.FULL)),
+  READ_ONLY_DRIVE(Overlap.ANY, DriveFaults.in(Mode.READ_ONLY)),
+  FAILING_FLUSHES(Overlap.ANY, DriveFaults.in(Mode.FAILING_FLUSHES)),
+  UNMOUNTED_DRIVE(Overlap.ANY, DriveFaults::unmount),
+  BIT_ROT(Overlap.ONE_LOSS, DriveFaults::flipBits),
+  REPLACED_DRIVE(Overlap.ONE_LOSS, DriveFaults::replace),
+  LOST_INDEX(Overlap.NONE, DriveFaults::loseIndex),
+  ROLLBACK(Overlap.NONE, DriveFaults::rollBack),
+  JOIN(Overlap.ANY, OperatorActions::join),
+  NEW_DRIVE(Overlap.ANY, OperatorActions::addDrive),
+  DRAIN(Overlap.ANY, OperatorActions::drain),
+  NEW_CODE(Overlap.ANY, OperatorActions::changeCode),
+  DECOMMISSION(Overlap.ONE_LOSS, OperatorActions::decommission),
+  REMOVAL_AND_RETURN(Overlap.ONE_LOSS, OperatorActions::removeAbsent),
+  TOLERATED_LOSS(Overlap.NONE, Drills::loseWhatIsTolerated),
+  LEADER_WITHOUT_DISK(Overlap.NONE, Drills::freezeLeader),
+  LEADER_WITHOUT_CALLS(Overlap.NONE, Drills::blockCallsOfLeader),
+  LEADER_PAUSE(Overlap.NONE, Drills::pauseLeader),
+  ROLLING_RESTART(Overlap.NONE, Drills::restartDuringUpload),
+  SLOW_DOWNLOAD(Overlap.NONE, Drills::deleteDuringDownload),
+  FREQUENT_ELECTIONS(Overlap.NONE, Drills::holdElections);
+
+  /** What may happen at the same time, so that the cluster never has a right to lose data. */
+  public enum Overlap {
+    ANY,
+    /** It destroys or removes data, and no other fault does until the cluster has recovered. */
+    ONE_LOSS,
+    /** The cluster recovers before and after it. */
+    NONE
+  }
+
+  /** The code of a fault. It does nothing if the cluster has no suitable node or drive. */
+  public interface Action {
+    void inject(Injection injection) throws IOException;
+  }
+
+  private final Overlap overlap;
+  private final Action action;
+
+  Fault(Overlap overlap, Action action) {
+    this.overlap = overlap;
+    this.action = action;
+  }
+
+  public Overlap overlap() {
+    return overlap;
+  }
+
+  public Action action() {
+    return action;
+  }
+}

@@ -1,0 +1,52 @@
+package coffer.simulation.standin;
+
+import coffer.kms.stage.StageFailure;
+import coffer.simulation.scheduler.SimulatedProcess;
+import java.io.EOFException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** A node's port for clients, without HTTP. Each request runs on a thread of the node's process. */
+public final class ClientPort {
+  private final SimulatedProcess process;
+  private final List<CompletableFuture<?>> inProgress = new ArrayList<>();
+  private boolean open = true;
+
+  /** What the node does for a client. */
+  public interface Request<T> {
+    T serve(SimulatedProcess node) throws Exception;
+  }
+
+  ClientPort(SimulatedProcess process) {
+    this.process = process;
+  }
+
+  /** The answer fails if the request throws an exception, or the node stops first. */
+  public <T> CompletableFuture<T> send(Request<T> request) {
+    var answer = new CompletableFuture<T>();
+    inProgress.add(answer);
+    process.spawn(
+        () -> {
+          try {
+            if (open) {
+              answer.complete(request.serve(process));
+            }
+          } catch (Exception failed) {
+            answer.completeExceptionally(StageFailure.cause(failed));
+          }
+          inProgress.removeIf(CompletableFuture::isDone);
+        });
+    return answer;
+  }
+
+  public boolean isOpen() {
+    return open;
+  }
+
+  void close() {
+    open = false;
+    List.copyOf(inProgress)
+        .forEach(answer -> answer.completeExceptionally(new EOFException("the node has stopped")));
+  }
+}
