@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -69,6 +70,19 @@ record Options(Map<String, String> values) {
       case "off" -> false;
       default -> throw new IllegalArgumentException("log must be on or off");
     };
+  }
+
+  /** The arguments for JVMs that each run so many of the seeds. A search for bugs stays in one. */
+  List<List<String>> batches(int seedsMax) {
+    var batches = new ArrayList<List<String>>();
+    int size = bugs().isEmpty() ? seedsMax : seeds().size();
+    for (var seeds :
+        seeds().stream().map(Object::toString).gather(Gatherers.windowFixed(size)).toList()) {
+      var batch = new TreeMap<>(values);
+      batch.put("seeds", String.join(",", seeds));
+      batches.add(batch.entrySet().stream().map(Object::toString).toList());
+    }
+    return batches;
   }
 
   /** The arguments that repeat one run, with its log. */

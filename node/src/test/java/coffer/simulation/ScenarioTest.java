@@ -49,6 +49,13 @@ final class ScenarioTest {
   }
 
   @Test
+  void batchesHaveAllSeedsAndTheOtherArguments() {
+    assertEquals(
+        List.of(List.of("nodes=4", "seeds=1,2"), List.of("nodes=4", "seeds=3")),
+        Options.parse(List.of("seeds=1-3", "nodes=4")).batches(2));
+  }
+
+  @Test
   void mistypedArgumentsAreRefused() {
     for (var wrong : List.of("seed=1", "seeds", "seeds=9-1", "faults=KIL")) {
       assertThrows(IllegalArgumentException.class, () -> scenario(wrong), wrong);

@@ -34,10 +34,22 @@ final class Simulation {
 
   private static final int SEEDS_WORTH_OPTIMIZING = 10;
 
+  /** Not all killed nodes are collected, which costs a JVM about 200 MB for each seed. */
+  private static final int SEEDS_PER_JVM = 16;
+
   private Simulation() {}
 
   /** Returns whether all seeds have passed, or all bugs were found. */
   static boolean run(List<String> arguments, Consumer<String> output)
+      throws IOException, InterruptedException {
+    boolean passed = true;
+    for (var batch : Options.parse(arguments).batches(SEEDS_PER_JVM)) {
+      passed &= runInOneJvm(batch, output);
+    }
+    return passed;
+  }
+
+  private static boolean runInOneJvm(List<String> arguments, Consumer<String> output)
       throws IOException, InterruptedException {
     var options =
         new ArrayList<>(

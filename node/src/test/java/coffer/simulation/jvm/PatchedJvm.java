@@ -35,6 +35,7 @@ public final class PatchedJvm {
           "-XX:ActiveProcessorCount=2",
           "-Xmx3g",
           "-Xms768m",
+          "-XX:MaxDirectMemorySize=16g",
           "-Xmn256m",
           "-XX:+UseSerialGC",
           "-XX:+ExitOnOutOfMemoryError",
