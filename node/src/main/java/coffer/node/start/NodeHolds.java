@@ -22,7 +22,13 @@ final class NodeHolds {
       return (garbage, _) -> Optional.of(own.spare(garbage));
     }
     var cluster = base.others().get();
-    var all = new ClusterHolds(own, cluster.members(), cluster.peering().calls(), System::nanoTime);
+    var all =
+        new ClusterHolds(
+            own,
+            base.hold()::inForce,
+            cluster.members(),
+            cluster.peering().calls(),
+            System::nanoTime);
     cluster.peering().server().register(ClusterHolds.PATH, all);
     workers.every(ReadHolds.REVIEW_INTERVAL, "asking silent nodes for read holds", all::review);
     return all;

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -31,6 +32,7 @@ public final class ClusterHolds implements BlobsInUse, PeerHandler {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final ReadHolds own;
+  private final BooleanSupplier backupRuns;
   private final Members members;
   private final PeerCalls calls;
   private final LongSupplier nanoTime;
@@ -39,9 +41,16 @@ public final class ClusterHolds implements BlobsInUse, PeerHandler {
   private final Map<String, Long> silentSince = new ConcurrentHashMap<>();
 
   /**
+   * @param backupRuns whether a backup or restore holds all garbage on this node
    * @param nanoTime a monotonic clock
    */
-  public ClusterHolds(ReadHolds own, Members members, PeerCalls calls, LongSupplier nanoTime) {
+  public ClusterHolds(
+      ReadHolds own,
+      BooleanSupplier backupRuns,
+      Members members,
+      PeerCalls calls,
+      LongSupplier nanoTime) {
+    this.backupRuns = backupRuns;
     this.own = own;
     this.members = members;
     this.calls = calls;
@@ -52,8 +61,13 @@ public final class ClusterHolds implements BlobsInUse, PeerHandler {
   public CompletionStage<Answer> handle(Call call) {
     return CompletableFuture.completedStage(
         call.path().equals(SPARE)
-            ? new Answer.Whole(encode(own.spare(decode(call.body()))))
+            ? new Answer.Whole(encode(needed(decode(call.body()))))
             : new Answer.Refused(404, "unknown call"));
+  }
+
+  /** A leader that was cut off until just now may not have heard of a running backup. */
+  private Collection<String> needed(List<String> garbage) {
+    return backupRuns.getAsBoolean() ? garbage : own.spare(garbage);
   }
 
   @Override

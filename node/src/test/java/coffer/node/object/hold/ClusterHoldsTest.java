@@ -6,6 +6,7 @@ import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
+import coffer.node.peer.PeerHandler;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -25,12 +26,22 @@ final class ClusterHoldsTest {
       CompletableFuture.completedStage("b\nc".getBytes(StandardCharsets.US_ASCII));
   private final ReadHolds own = new ReadHolds(() -> nanos);
   private final TwoZones cluster = new TwoZones();
-  private final ClusterHolds holds = new ClusterHolds(own, cluster, cluster, () -> nanos);
+  private final ClusterHolds holds =
+      new ClusterHolds(own, () -> false, cluster, cluster, () -> nanos);
 
   @Test
   void readsInAllZonesCount() {
     own.hold(List.of("a"), _ -> {});
     assertEquals(Optional.of(Set.of("a", "b", "c")), inUse());
+  }
+
+  @Test
+  void backupThatOnlyAnotherNodeKnowsOfHoldsAllGarbage() {
+    var other = new ClusterHolds(own, () -> true, cluster, cluster, () -> nanos);
+    var question = new PeerHandler.Call(null, "spare", "a\nd".getBytes(StandardCharsets.US_ASCII));
+    answer = other.handle(question).thenApply(given -> ((PeerHandler.Answer.Whole) given).body());
+
+    assertEquals(Optional.of(Set.of("a", "d")), inUse());
   }
 
   @Test
