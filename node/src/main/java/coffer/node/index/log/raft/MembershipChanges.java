@@ -21,7 +21,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -186,14 +185,17 @@ final class MembershipChanges {
   }
 
   /**
-   * Adds all new replicas as listeners in one step. They then catch up side by side, and serve
-   * while the voters are promoted one by one.
+   * Adds all new listeners in one step, so that they serve while the voters are added one by one.
+   *
+   * <p>New voters do not begin as listeners. Ratis 3.3 cannot start a leader while a replica is a
+   * voter in one half of a joint configuration and a listener in the other, so an election during a
+   * promotion leaves the group without a leader.
    */
   private void admitNewcomers(LogMembers target, Map<String, LogPeer> voters, long deadline)
       throws IOException, InterruptedException {
     var listeners = byId(members.members().listeners());
     int known = listeners.size();
-    Stream.concat(target.voters().stream(), target.listeners().stream())
+    target.listeners().stream()
         .filter(peer -> !voters.containsKey(peer.id()))
         .forEach(peer -> listeners.put(peer.id(), peer));
     if (listeners.size() - known < TOGETHER_FROM) {
