@@ -34,8 +34,8 @@ import org.apache.ratis.server.raftlog.RaftLogIndex;
 final class FollowerProgress {
   static final String KEY = "coffer.followers";
 
-  private static final Method CATCH_UP = catchUp();
-  private static final Field MATCH_INDEX = matchIndexField();
+  private static final Method CATCH_UP = RatisInternals.method("FollowerInfoImpl", "catchUp");
+  private static final Field MATCH_INDEX = RatisInternals.field("FollowerInfoImpl", "matchIndex");
 
   private record Id(RaftGroupId group, RaftPeerId peer) {}
 
@@ -48,43 +48,17 @@ final class FollowerProgress {
   }
 
   LeaderState watch(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
-    infos.put(new Id(division.getGroup().getGroupId(), follower.getId()), follower);
+    infos.put(new Id(division.getMemberId().getGroupId(), follower.getId()), follower);
     var heartbeats =
         new BriefHeartbeats(
             peer -> division.getRaftConf().getPeer(peer, RaftPeerRole.FOLLOWER) != null);
     return new Watched(division, leader, heartbeats);
   }
 
-  private static Method catchUp() {
-    try {
-      var method =
-          Class.forName("org.apache.ratis.server.impl.FollowerInfoImpl")
-              .getDeclaredMethod("catchUp");
-      method.setAccessible(true);
-      return method;
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("unsupported version of Ratis", e);
-    }
-  }
-
-  private static Field matchIndexField() {
-    try {
-      var field = CATCH_UP.getDeclaringClass().getDeclaredField("matchIndex");
-      field.setAccessible(true);
-      return field;
-    } catch (NoSuchFieldException e) {
-      throw new IllegalStateException("unsupported version of Ratis", e);
-    }
-  }
-
   /** Harmless after a reply that was merely late: the next acknowledgement sets it again. */
   private static void lowerMatch(FollowerInfo follower, long index) {
-    try {
-      ((RaftLogIndex) MATCH_INDEX.get(follower))
-          .updateUnconditionally(match -> Math.min(match, index), _ -> {});
-    } catch (IllegalAccessException e) {
-      throw new IllegalStateException(e);
-    }
+    ((RaftLogIndex) RatisInternals.get(MATCH_INDEX, follower))
+        .updateUnconditionally(match -> Math.min(match, index), _ -> {});
   }
 
   private record Watched(
@@ -95,11 +69,7 @@ final class FollowerProgress {
     public AppendEntriesRequestProto newAppendEntriesRequestProto(
         FollowerInfo follower, List<LogEntryProto> entries, TermIndex previous, long call) {
       if (leader.isFollowerBootstrapping(follower) && isMember(follower)) {
-        try {
-          CATCH_UP.invoke(follower);
-        } catch (ReflectiveOperationException e) {
-          throw new IllegalStateException(e);
-        }
+        RatisInternals.call(CATCH_UP, follower);
       }
       return heartbeats.shorten(
           leader.newAppendEntriesRequestProto(follower, entries, previous, call));

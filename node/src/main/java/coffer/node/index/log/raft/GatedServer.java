@@ -82,10 +82,11 @@ final class GatedServer {
 
   private RequestVoteReplyProto vote(RaftServer server, RequestVoteRequestProto request)
       throws IOException {
-    var reply = server.requestVote(request);
+    var id = RaftGroupId.valueOf(request.getServerRequest().getRaftGroupId().getId());
+    var division = server.getDivision(id);
+    var reply = ListenerVotes.vote(server, division, request);
     if (!request.getPreVote() && reply.getServerReply().getSuccess()) {
-      var id = RaftGroupId.valueOf(request.getServerRequest().getRaftGroupId().getId());
-      recordVote(server.getDivision(id));
+      recordVote(division);
     }
     return reply;
   }

@@ -38,8 +38,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The membership changes and leadership transfers of a group, run by its leader.
  *
- * <p>Voters are added one at a time: if half of a configuration were new and the leader failed
- * during the change, the new ones might refuse to vote for good.
+ * <p>Voters are added and removed one at a time. A leader that is elected during a change goes
+ * straight to the new configuration, which is safe only if each of its majorities shares a voter
+ * with each majority of the old one.
  */
 final class MembershipChanges {
   private static final long CHANGE_MS = 60_000;
@@ -181,15 +182,28 @@ final class MembershipChanges {
       throw new ProposalException(
           "leadership was transferred to " + heir + ", retry there", false, null);
     }
+    removeAllButOne(target, voters, deadline);
     set(target.voters(), target.listeners(), deadline);
+  }
+
+  /** Begins with the voter that has been silent longest, so that the others keep a quorum. */
+  private void removeAllButOne(LogMembers target, Map<String, LogPeer> voters, long deadline)
+      throws IOException, InterruptedException {
+    var silences = members.silences();
+    var leaving = new ArrayList<>(voters.keySet());
+    leaving.removeAll(byId(target.voters()).keySet());
+    leaving.sort(Comparator.comparing(id -> silences.getOrDefault(id, Duration.ZERO)));
+    while (leaving.size() > 1) {
+      var id = leaving.removeLast();
+      voters.remove(id);
+      var listeners = new ArrayList<>(members.members().listeners());
+      target.listeners().stream().filter(peer -> peer.id().equals(id)).forEach(listeners::add);
+      set(voters.values(), listeners, deadline);
+    }
   }
 
   /**
    * Adds all new listeners in one step, so that they serve while the voters are added one by one.
-   *
-   * <p>New voters do not begin as listeners. Ratis 3.3 cannot start a leader while a replica is a
-   * voter in one half of a joint configuration and a listener in the other, so an election during a
-   * promotion leaves the group without a leader.
    */
   private void admitNewcomers(LogMembers target, Map<String, LogPeer> voters, long deadline)
       throws IOException, InterruptedException {

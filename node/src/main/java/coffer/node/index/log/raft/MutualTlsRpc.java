@@ -88,6 +88,17 @@ public final class MutualTlsRpc implements RpcType {
     @Override
     public LogAppender newLogAppender(
         RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
+      var joint = new JointLeader(leader);
+      if (follower.getId().equals(division.getId())) {
+        joint.removeFollower(follower.getId());
+        return new GrpcLogAppender(division, leader, follower) {
+          @Override
+          public void run() {
+            joint.removeAppender(getFollowerId());
+          }
+        };
+      }
+      joint.removeAppender(follower.getId()).forEach(LogAppender::stopAsync);
       return new Appender(division, followers.watch(division, leader, follower), follower, gates);
     }
   }

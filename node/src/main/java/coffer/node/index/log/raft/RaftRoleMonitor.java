@@ -112,7 +112,7 @@ final class RaftRoleMonitor implements AutoCloseable {
       pauseElections(
           log,
           division,
-          configuration.getAllPeers(RaftPeerRole.FOLLOWER).stream()
+          configuration.getCurrentPeers(RaftPeerRole.FOLLOWER).stream()
               .map(RaftPeer::getId)
               .noneMatch(server.getId()::equals));
     } else if (state == LifeCycle.State.CLOSED) {

@@ -1,0 +1,57 @@
+package coffer.node.index.log.raft;
+
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.server.RaftServer;
+
+/**
+ * Lets a listener vote when a candidate asks it, which Ratis 3.3 refuses.
+ *
+ * <p>A candidate asks only the voters of its own configuration, so this listener is being promoted.
+ * Ratis changes its role only after the promotion has been committed. If the leader fails before
+ * that, the next one may need this vote, for example three of four while a dead voter is being
+ * replaced. In Raft any replica may vote, whatever its own log says about the members.
+ */
+final class ListenerVotes {
+  private static final Field ROLE = RatisInternals.field("RaftServerImpl", "role");
+  private static final Method CHANGE_ROLE =
+      RatisInternals.method("RoleInfo", "transitionRole", RaftPeerRole.class);
+
+  private ListenerVotes() {}
+
+  /**
+   * Answers as a follower. A replica whose log has its promotion remains one, so that it can also
+   * stand for election: it may have more entries than all other voters.
+   */
+  static RequestVoteReplyProto vote(
+      RaftServer server, RaftServer.Division division, RequestVoteRequestProto request)
+      throws IOException {
+    boolean listened = changeRole(division, RaftPeerRole.LISTENER, RaftPeerRole.FOLLOWER);
+    try {
+      return server.requestVote(request);
+    } finally {
+      synchronized (division) {
+        var asVoter = division.getRaftConf().getPeer(division.getId(), RaftPeerRole.FOLLOWER);
+        if (listened && asVoter == null) {
+          changeRole(division, RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER);
+        }
+      }
+    }
+  }
+
+  /** Ratis runs the same thread in both roles, and changes roles under the division's lock. */
+  private static boolean changeRole(
+      RaftServer.Division division, RaftPeerRole from, RaftPeerRole to) {
+    synchronized (division) {
+      if (division.getInfo().getCurrentRole() != from) {
+        return false;
+      }
+      RatisInternals.call(CHANGE_ROLE, RatisInternals.get(ROLE, division), to);
+      return true;
+    }
+  }
+}
