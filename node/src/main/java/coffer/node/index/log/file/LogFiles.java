@@ -14,6 +14,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -28,7 +29,9 @@ import org.slf4j.LoggerFactory;
  * <ul>
  *   <li>a segment that is damaged at or before an acknowledged entry is refused,
  *   <li>an incomplete entry after the last acknowledged one, as a power cut leaves it, is
- *       truncated.
+ *       truncated,
+ *   <li>so are entries beyond the last one in a segment's name. Ratis truncates a segment and
+ *       renames it without a flush, so a power cut can bring them back.
  * </ul>
  *
  * <p>The folder {@code <group's UUID>/current}: {@link SegmentFile}s, {@code raft-meta} with the
@@ -53,7 +56,9 @@ public final class LogFiles {
     requireInodes(group.resolve("current"));
     var last = LogPosition.NONE;
     var next = -1L;
-    for (var segment : SegmentFile.in(group.resolve("current"))) {
+    var segments = SegmentFile.in(group.resolve("current"));
+    long required = Math.max(acknowledged.index(), durable.index());
+    for (var segment : segments) {
       if (next >= 0 && segment.first() != next) {
         throw new DamagedLogException(
             "entries "
@@ -73,9 +78,10 @@ public final class LogFiles {
                 + ", and the index ends with "
                 + durable.index());
       }
-      var found = readable(segment.path(), file -> LogSegment.read(file, segment.first()));
+      long end = endsAsNamed(segment, segments, required) ? segment.last() : Long.MAX_VALUE;
+      var found = readable(segment.path(), file -> LogSegment.readUpTo(file, segment.first(), end));
       if (found.damagedAt() >= 0 || !segment.open()) {
-        mend(segment, found, Math.max(acknowledged.index(), durable.index()));
+        mend(segment, found, required);
       }
       last = found.entries() == 0 ? last : found.last();
       next = segment.first() + found.entries();
@@ -95,6 +101,13 @@ public final class LogFiles {
     if (last.index() < durable.index()) {
       dropOvertaken(group.resolve("current"));
     }
+  }
+
+  /** The name may be damaged too, so it counts only if no required entry would be lost by it. */
+  private static boolean endsAsNamed(SegmentFile segment, List<SegmentFile> all, long required) {
+    return !segment.open()
+        && (segment.last() >= required && segment.equals(all.getLast())
+            || all.stream().anyMatch(other -> other.first() == segment.last() + 1));
   }
 
   /**

@@ -85,7 +85,13 @@ public record LogSegment(long entries, LogPosition last, long damagedAt, boolean
   public static LogSegment read(Path file, long first, Visitor visitor) throws IOException {
     // At most a segment and an entry, some 20 MB.
     var bytes = ByteBuffer.wrap(Files.readAllBytes(file));
-    return read(bytes, first, found -> visitor.entry(found.at, found.stream(bytes)));
+    return read(
+        bytes, first, Long.MAX_VALUE, found -> visitor.entry(found.at, found.stream(bytes)));
+  }
+
+  /** Reads the entries up to an index, and reports all later ones as damage. */
+  static LogSegment readUpTo(Path file, long first, long lastIndex) throws IOException {
+    return read(ByteBuffer.wrap(Files.readAllBytes(file)), first, lastIndex, _ -> {});
   }
 
   /** Visits the intact entries of a segment, and skips damaged and unreadable bytes. */
@@ -120,6 +126,7 @@ public record LogSegment(long entries, LogPosition last, long damagedAt, boolean
     read(
         bytes,
         file.first(),
+        Long.MAX_VALUE,
         found -> {
           var entry = LogEntryProto.parseFrom(found.stream(bytes));
           var other = change.apply(entry);
@@ -132,7 +139,8 @@ public record LogSegment(long entries, LogPosition last, long damagedAt, boolean
     }
   }
 
-  private static LogSegment read(ByteBuffer bytes, long first, Finder finder) throws IOException {
+  private static LogSegment read(ByteBuffer bytes, long first, long lastIndex, Finder finder)
+      throws IOException {
     var header = new byte[Math.min(HEADER.length, bytes.remaining())];
     bytes.get(header);
     if (!Arrays.equals(header, HEADER)) {
@@ -144,6 +152,7 @@ public record LogSegment(long entries, LogPosition last, long damagedAt, boolean
       var start = bytes.position();
       var found = entry(bytes);
       if (found.isEmpty()
+          || first + entries > lastIndex
           || found.get().at.index() != first + entries
           || found.get().at.term() < last.term()) {
         return new LogSegment(entries, last, start, false);

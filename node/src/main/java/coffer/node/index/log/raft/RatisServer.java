@@ -126,6 +126,8 @@ public final class RatisServer implements ReplicatedLogs {
     try {
       for (var entry : groups.entrySet()) {
         var id = RaftFolder.groupId(entry.getKey());
+        FailedWrites.repair(
+            folder.group(id), folder.peer().toString(), entry.getValue().applier().durable());
         var mark = folder.checkedMark(id, entry.getValue().applier());
         replicas.put(
             id,

@@ -76,7 +76,7 @@ final class VotedTerm {
   }
 
   /** Returns -1 if the copy is missing or damaged. */
-  private long read() {
+  long read() {
     try {
       var content = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
       return TwoSlotFile.numbersIn(content, 1).map(numbers -> numbers[0]).orElse(-1L);
