@@ -22,6 +22,7 @@ public enum Fault {
   SLOW_DRIVE(Overlap.ANY, DriveFaults.in(Mode.SLOW)),
   FROZEN_DRIVE(Overlap.ANY, DriveFaults.in(Mode.FROZEN)),
   FULL_DRIVE(Overlap.ANY, DriveFaults.in(Mode.FULL)),
+  NO_SPACE(Overlap.ANY, DriveFaults.in(Mode.NO_SPACE)),
   READ_ONLY_DRIVE(Overlap.ANY, DriveFaults.in(Mode.READ_ONLY)),
   FAILING_FLUSHES(Overlap.ANY, DriveFaults.in(Mode.FAILING_FLUSHES)),
   UNMOUNTED_DRIVE(Overlap.ANY, DriveFaults::unmount),

@@ -28,7 +28,10 @@ public final class Device extends FileStore {
     SOUND,
     SLOW,
     FROZEN,
+    /** Only the reserve is left. */
     FULL,
+    /** Another program has taken the reserve too, so no file can grow. */
+    NO_SPACE,
     READ_ONLY,
     /** Writes reach the cache, and flushes fail. */
     FAILING_FLUSHES
@@ -100,7 +103,11 @@ public final class Device extends FileStore {
 
   @Override
   public long getUsableSpace() {
-    return mode == Mode.FULL ? FREE_BYTES_WHEN_FULL : bytes;
+    return switch (mode) {
+      case FULL -> FREE_BYTES_WHEN_FULL;
+      case NO_SPACE -> 0;
+      case SOUND, SLOW, FROZEN, READ_ONLY, FAILING_FLUSHES -> bytes;
+    };
   }
 
   @Override

@@ -58,6 +58,9 @@ final class SimulatedFile extends FileChannel {
   }
 
   private void beforeChange(long from, long bytes) throws IOException {
+    if (device.mode() == Device.Mode.NO_SPACE && bytes > 0 && from + bytes > real.size()) {
+      throw new IOException("No space left on device");
+    }
     if (inode != null && bytes > 0) {
       inode.beforeChange(from, from + bytes);
     }
@@ -101,13 +104,11 @@ final class SimulatedFile extends FileChannel {
     return real.write(bytes, position);
   }
 
-  /** A journaling file system keeps a truncation in order with the changes of names. */
+  /** A power cut can undo it like a write, even if the file was renamed afterwards. */
   @Override
   public FileChannel truncate(long size) throws IOException {
     await(Access.WRITE);
-    if (inode != null && size < real.size()) {
-      inode.flushed(inode.changes());
-    }
+    beforeChange(size, real.size() - size);
     real.truncate(size);
     return this;
   }
