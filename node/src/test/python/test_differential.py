@@ -6,6 +6,7 @@ SEEDS is a range such as 1-4. A seed decides the history, and by its remainder t
 import collections
 import os
 import random
+import re
 import unittest
 
 from differential import checks, stores
@@ -52,8 +53,10 @@ class Differential(unittest.TestCase):
         return History(chance, self.minio, bucket, locked, keys, in_coffer=False)
 
     def run_import(self, histories, *options):
-        buckets = [word for history in histories for word in ("--bucket", history.bucket)]
-        return stores.command("import", "--from", self.minio.url, "--retry-for", "5s", *buckets, *options,
+        return self.import_with(*[word for history in histories for word in ("--bucket", history.bucket)], *options)
+
+    def import_with(self, *options):
+        return stores.command("import", "--from", self.minio.url, "--retry-for", "5s", *options,
                               COFFER_SOURCE_CA_BUNDLE=str(self.minio.certificate), COFFER_SOURCE_ACCESS_KEY_ID=self.minio.keys.access_key,
                               COFFER_SOURCE_SECRET_ACCESS_KEY=self.minio.keys.secret_key)
 
@@ -120,6 +123,24 @@ class Differential(unittest.TestCase):
         stores.settled(bucket, resync=True)
         after = listing(store, copy)
         self.object_to([f"another resync has changed\n  {before} to\n  {after}"] * (before != after), bucket, "")
+
+    def test_keys_with_damaged_metadata_are_named_and_their_copies_kept(self):
+        bucket = "damaged"
+        self.minio.s3.create_bucket(Bucket=bucket)
+        damages = {"empty": lambda _: b"", "f/cut": lambda file: file[:60], "f/[*?/": lambda file: b"x" * len(file),
+                   "only/g/flipped": lambda file: file[:150] + bytes([file[150] ^ 1]) + file[151:]}
+        for key in ["sound", "f/sound", "f/folder/", *damages]:
+            self.minio.s3.put_object(Bucket=bucket, Key=key, Body=b"")
+        code, said = self.import_with("--bucket", bucket)
+        self.assertEqual(0, code, said)
+        for key, damage in damages.items():
+            file = self.minio.drive / bucket / (key[:-1] + "__XLDIR__" if key.endswith("/") else key) / "xl.meta"
+            file.write_bytes(damage(file.read_bytes()))
+        for option, finding in {"--delete": "not carried over", "--verify": "not verified"}.items():
+            code, said = self.import_with("--bucket", bucket, option)
+            named = re.findall(f"(?m)^{finding}: {bucket}/(.*): MinIO does not list it, and its xl.meta is damaged", said)
+            self.assertEqual((1, sorted(damages)), (code, sorted(named)), said)
+        self.assertEqual(3 + len(damages), COFFER.s3.list_objects_v2(Bucket=bucket)["KeyCount"])
 
     def test_each_standard_header_reaches_each_site(self) -> None:
         """A few random histories do not send every header to every kind of store."""

@@ -26,6 +26,7 @@ MINIO_PORTS = os.environ["MINIO_PORTS"].split()
 class Store:
     def __init__(self, url, certificate=None, kms_key=None, keys=ROOT):
         self.url, self.certificate, self.kms_key, self.keys = url, certificate, kms_key, keys
+        self.drive = None
         self.s3 = self.client("s3")
         # After an empty PUT to MinIO that expects 100 Continue, boto3 loses the headers of the next answer.
         self.s3.meta.events.unregister("before-call.s3", add_expect_header)
@@ -80,11 +81,12 @@ def minio(encrypts):
         variables = {"PATH": os.environ["PATH"], "HOME": folder, "MINIO_BROWSER": "off", "MINIO_UPDATE": "off",
                      "MINIO_ROOT_USER": ROOT.access_key, "MINIO_ROOT_PASSWORD": ROOT.secret_key}
         store = Store(f"https://{address}", Path(folder, "public.crt"), "first") if encrypts else Store(f"http://{address}")
+        store.drive = Path(folder, "data")
         if encrypts:
             variables["MINIO_KMS_SECRET_KEY"] = "first:" + base64.b64encode(os.urandom(32)).decode()
             subprocess.run("openssl req -x509 -newkey rsa:2048 -nodes -keyout private.key -out public.crt -subj /CN=minio"
                            " -addext subjectAltName=IP:127.0.0.1".split(), cwd=folder, check=True, capture_output=True)
-        words = ["minio", "server", "--quiet", "--address", address, "--certs-dir", folder, folder + "/data"]
+        words = ["minio", "server", "--quiet", "--address", address, "--certs-dir", folder, store.drive]
         with subprocess.Popen(words, env=variables, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as process:
             try:
                 until(lambda: answers(store), "the start of MinIO")

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /** The files on MinIO's drives that describe keys, read through its admin API. */
 final class DriveFiles {
@@ -52,11 +53,36 @@ final class DriveFiles {
     return files.drives.isEmpty() ? Optional.empty() : Optional.of(files);
   }
 
+  /** The path of a key's folder within its bucket. */
+  static String pathOf(String key) {
+    return without(key, "/").map(name -> name + SLASH).orElse(key);
+  }
+
+  /** Passes on the name of each folder in a folder, once for each drive. Reads no file. */
+  void entries(String bucket, String folder, Consumer<String> names) {
+    readAll(
+        bucket,
+        Globs.literal(folder) + "*",
+        (name, _) ->
+            without(name, "/")
+                .ifPresent(path -> names.accept(path.substring(path.lastIndexOf('/') + 1))));
+  }
+
+  /** As {@link #below}, for the key with this path too. */
+  void atAndBelow(String bucket, String path, BiConsumer<String, byte[]> keys) {
+    var glob = Globs.literal(path);
+    readAll(bucket, glob + XlMeta.FILE, byKey(bucket, keys));
+    below(bucket, glob, keys);
+  }
+
+  private BiConsumer<String, byte[]> byKey(String bucket, BiConsumer<String, byte[]> keys) {
+    return (name, file) ->
+        without(name, XlMeta.FILE).ifPresent(folder -> keys.accept(key(bucket, folder), file));
+  }
+
   /** Passes on each key below those that match, with its {@code xl.meta} of each drive. */
   void below(String bucket, String glob, BiConsumer<String, byte[]> keys) {
-    BiConsumer<String, byte[]> files =
-        (name, file) ->
-            without(name, XlMeta.FILE).ifPresent(folder -> keys.accept(key(bucket, folder), file));
+    var files = byKey(bucket, keys);
     if (Globs.hasBackslash(glob)) {
       descend(bucket, glob, files);
     } else {

@@ -13,12 +13,15 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
- * The search below every listed key of one bucket. The drives only suggest versions, since one of
+ * The search of one bucket: below every listed key, and in each entry of a folder that the listing
+ * does not account for. The drives only suggest versions, since one of
  * them may be out of date: a version counts if the S3 API confirms it.
  */
 final class DriveSearch {
@@ -30,6 +33,10 @@ final class DriveSearch {
   private final String bucket;
   private final boolean versioned;
   private final Map<String, Map<String, XlMeta.Entry>> suggested = new HashMap<>();
+
+  /** The suggested keys whose {@code xl.meta} cannot be read on at least one drive. */
+  private final Set<String> damaged = new HashSet<>();
+
   private int versions;
   private volatile boolean isComplete = true;
 
@@ -42,10 +49,13 @@ final class DriveSearch {
 
   HiddenKeys run(DriveFiles files, Listing listing) {
     var globs = new Globs(glob -> submit(glob, () -> files.below(bucket, glob, this::suggest)));
+    var folders = new ListedFolders(folder -> compare(files, folder));
     for (var key = listing.next(); key.isPresent(); key = listing.next()) {
       globs.add(key.get().key());
+      folders.add(key.get().key());
     }
     globs.end();
+    folders.end();
     search.workers().await();
     if (versions >= VERSIONS_MAX) {
       gap("bucket " + bucket, "the search for hidden keys ended after 100,000 versions");
@@ -57,11 +67,50 @@ final class DriveSearch {
     return new HiddenKeys(List.copyOf(found), isComplete);
   }
 
+  private void compare(DriveFiles files, ListedFolders.Folder folder) {
+    if (folder.isTooLarge()) {
+      search
+          .report()
+          .note(
+              bucket + "/" + folder.path(),
+              "the folder has more than 100,000 entries, and is not searched for keys that MinIO"
+                  + " does not list because their metadata is damaged");
+      return;
+    }
+    submit(folder.path(), folder.entries().size(), () -> searchUnlisted(files, folder));
+  }
+
+  private void searchUnlisted(DriveFiles files, ListedFolders.Folder folder) {
+    var unlisted = new HashSet<String>();
+    files.entries(
+        bucket,
+        folder.path(),
+        entry -> {
+          if (!folder.entries().contains(entry) && unlisted.size() < ListedFolders.ENTRIES_MAX) {
+            unlisted.add(entry);
+          }
+        });
+    if (unlisted.size() == ListedFolders.ENTRIES_MAX) {
+      gap(bucket + "/" + folder.path(), "MinIO does not list 100,000 or more of its entries");
+    }
+    for (var entry : unlisted) {
+      search.limits().begin();
+      files.atAndBelow(bucket, folder.path() + entry, this::suggest);
+    }
+  }
+
   private void submit(String name, Runnable requests) {
+    submit(name, 1, requests);
+  }
+
+  /**
+   * @param keys how many the work holds in memory while it waits
+   */
+  private void submit(String name, int keys, Runnable requests) {
     search
         .workers()
         .submit(
-            1,
+            keys,
             () -> {
               search.limits().begin();
               try {
@@ -81,6 +130,9 @@ final class DriveSearch {
     }
     int before = suggested.containsKey(key) ? Math.max(1, suggested.get(key).size()) : 0;
     var known = suggested.computeIfAbsent(key, _ -> new HashMap<>());
+    if (entries.isEmpty()) {
+      damaged.add(key);
+    }
     for (var entry : entries.orElse(List.of())) {
       known.merge(
           entry.id(), entry, (one, other) -> one.time().isAfter(other.time()) ? one : other);
@@ -89,9 +141,6 @@ final class DriveSearch {
   }
 
   private Optional<History> history(String key, Collection<XlMeta.Entry> entries) {
-    if (entries.isEmpty()) {
-      gap(bucket + "/" + key, "MinIO hides it from listings, and stores it in an unknown format");
-    }
     var confirmed = new ArrayList<Version>();
     for (var entry :
         entries.stream().sorted(Comparator.comparing(XlMeta.Entry::time).reversed()).toList()) {
@@ -111,21 +160,35 @@ final class DriveSearch {
                           Optional.empty(),
                           Optional.empty())));
     }
+    if (confirmed.isEmpty() && damaged.contains(key)) {
+      gap(
+          bucket + "/" + key,
+          "MinIO does not list it, and its xl.meta is damaged or has an unknown format");
+      return Optional.of(History.none(key));
+    }
     return confirmed.isEmpty()
         ? Optional.empty()
         : Optional.of(new History(key, confirmed.reversed(), true));
   }
 
-  /** Empty if the version does not exist. A delete marker has none, and SSE-C withholds them. */
+  /**
+   * Empty if the version does not exist, or is too damaged to be read. A delete marker has none, and
+   * SSE-C withholds them.
+   */
   private Optional<Map<String, String>> headers(String key, XlMeta.Entry entry) {
+    // MinIO reports damage as a failure that may pass, and waiting would take minutes for each key.
+    boolean isDamaged = damaged.contains(key);
     try {
-      return source
+      return (isDamaged ? source.withoutRetries() : source)
           .find(
               "HEAD",
               "/" + bucket + "/" + key,
               versioned ? Map.of("versionId", entry.id()) : Map.of())
           .map(Answer::headers);
     } catch (SideFailure failed) {
+      if (isDamaged && failed.status() >= 500) {
+        return Optional.empty();
+      }
       if (failed.status() != (entry.isMarker() ? 405 : 400)) {
         throw failed;
       }

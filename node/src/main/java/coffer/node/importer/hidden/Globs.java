@@ -64,7 +64,7 @@ final class Globs {
     return key.substring(0, key.lastIndexOf('/') + 1);
   }
 
-  private static String literal(String text) {
+  static String literal(String text) {
     return SPECIAL.matcher(text).replaceAll("[\\\\$0]");
   }
 }

@@ -1,6 +1,8 @@
 package coffer.node.importer.hidden;
 
 import coffer.node.client.listing.Version;
+import coffer.store.checksum.ChecksumAlgorithm;
+import coffer.store.checksum.RunningChecksum;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -12,13 +14,15 @@ import java.util.UUID;
 /**
  * The index of versions in {@code xl.meta}, the file in which MinIO describes a key. After the
  * signature it is MessagePack: a binary with two format numbers, the count of versions, and for
- * each a binary header and a binary body. Only the headers are read.
+ * each a binary header and a binary body. Only the headers are read. The binary's checksum follows.
  */
 final class XlMeta {
   static final String FILE = "/xl.meta";
 
   /** {@code XL2 } and the format 1.3. */
   private static final long SIGNATURE = 0x584c3220_0100_0300L;
+
+  private static final byte UINT32 = (byte) 0xce;
 
   private static final int DELETE_MARKER = 2;
 
@@ -29,7 +33,7 @@ final class XlMeta {
 
   private XlMeta() {}
 
-  /** Empty if the file has another format. */
+  /** Empty if the file is damaged or has another format. */
   static Optional<List<Entry>> versions(byte[] file) {
     try {
       var bytes = ByteBuffer.wrap(file);
@@ -37,6 +41,9 @@ final class XlMeta {
         return Optional.empty();
       }
       var index = binary(bytes);
+      if (bytes.get() != UINT32 || bytes.getInt() != checksum(index)) {
+        return Optional.empty();
+      }
       number(index);
       number(index);
       var entries = new ArrayList<Entry>();
@@ -50,6 +57,13 @@ final class XlMeta {
         | IllegalArgumentException other) {
       return Optional.empty();
     }
+  }
+
+  /** The lower half of the XXH64 hash. */
+  private static int checksum(ByteBuffer index) {
+    var hash = RunningChecksum.of(ChecksumAlgorithm.XXHASH64);
+    hash.update(index.array(), index.arrayOffset(), index.limit());
+    return (int) ByteBuffer.wrap(hash.finish()).getLong();
   }
 
   /** A header is a short array that begins with id, time, a hash, type and flags. */

@@ -28,7 +28,7 @@ public final class BucketPass {
   public static Tally run(Job job, SourceBucket source, HiddenKeys hidden, boolean exists) {
     var pass = new BucketPass(job, source, hidden, exists);
     pass.merge(
-        source.listing().including(hidden.found()),
+        source.listing().including(hidden.readable()),
         exists ? Listings.ofTarget(job.target(), source.name()) : Listing.empty());
     job.workers().await();
     return pass.work.tally();

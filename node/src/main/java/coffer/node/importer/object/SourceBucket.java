@@ -239,6 +239,9 @@ public record SourceBucket(
 
   /** Whether the source says that it does not have what was imported as this version. */
   boolean lacks(Version imported, HiddenKeys hidden) {
+    if (hidden.isDamaged(imported.key())) {
+      return false;
+    }
     if (imported.sourceId().isEmpty()) {
       // A delete marker, whose old id is not stored.
       if (!versioned) {

@@ -37,6 +37,11 @@ public final class Side {
     return client;
   }
 
+  /** This side with one attempt for each request. */
+  public Side withoutRetries() {
+    return new Side(role, client, Duration.ZERO);
+  }
+
   /** This side in the region in which it answers the GET. Makes one attempt. */
   public Side inRegionOf(String path, Map<String, String> query) {
     try {

@@ -25,7 +25,7 @@ public record Comparison(
    */
   public Tally of(PlainBucket source, PlainBucket target, Predicate<String> isOtherSource) {
     var hidden = search.in(source.side(), source.name(), source.isVersioned());
-    var ofSource = source.listing().including(hidden.found());
+    var ofSource = source.listing().including(hidden.readable());
     var ofTarget = target.listing();
     var tally = new Tally();
     for (var key = least(ofSource, ofTarget); key.isPresent(); key = least(ofSource, ofTarget)) {

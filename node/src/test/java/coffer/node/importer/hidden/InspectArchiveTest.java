@@ -29,6 +29,9 @@ final class InspectArchiveTest {
         XlMeta.versions(file));
     for (int length = 0; length < 100; length++) {
       assertEquals(Optional.empty(), XlMeta.versions(Arrays.copyOf(file, length)));
+      var flipped = file.clone();
+      flipped[length] ^= 1;
+      assertEquals(Optional.empty(), XlMeta.versions(flipped));
     }
   }
 
