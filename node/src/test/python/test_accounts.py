@@ -156,6 +156,17 @@ class Accounts(unittest.TestCase):
         self.assertEqual({}, manage("DeleteAccount", AccountId="deleted"))
         self.assertEqual("InvalidAccessKeyId", outcome(s3.list_buckets))
 
+    def test_copy_that_a_limit_slows_down_returns_its_version(self):
+        _, s3 = tenant("slowed")
+        s3.put_bucket_versioning(Bucket="slowed", VersioningConfiguration={"Status": "Enabled"})
+        source = s3.put_object(Bucket="slowed", Key="k", Body=bytes(13 << 16))["VersionId"]
+        manage("UpdateAccountLimit", AccountId="slowed", BytesPerSecond=1 << 16)
+        copy = s3.copy_object(Bucket="slowed", Key="copy", CopySource="slowed/k")
+        self.assertEqual("chunked", copy["ResponseMetadata"]["HTTPHeaders"].get("transfer-encoding"), "the response began early")
+        stored = s3.head_object(Bucket="slowed", Key="copy")["VersionId"]
+        names = ["VersionId", "CopySourceVersionId", "ServerSideEncryption"]
+        self.assertEqual([stored, source, "AES256"], [copy.get(name) for name in names])
+
     def test_limits_refuse_a_flood_and_keep_bodies_whole(self):
         key, s3 = tenant("limited")
         manage("UpdateAccountLimit", AccountId="limited", BytesPerSecond=4 << 20)

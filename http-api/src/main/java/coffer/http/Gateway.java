@@ -21,6 +21,7 @@ import coffer.http.s3.accesspoint.AccessPoints;
 import coffer.http.s3.accesspoint.FileSystemBuckets;
 import coffer.http.s3.acl.RequestedAcl;
 import coffer.http.s3.encryption.EncryptionDecider;
+import coffer.http.s3.operation.EarlyHeaders;
 import coffer.http.s3.operation.bucket.NewBucketDefaults;
 import coffer.http.s3.operation.event.Notifications;
 import coffer.http.s3.operation.object.ExistingObjects;
@@ -416,18 +417,22 @@ public final class Gateway {
       return responses.respond(
           NO_OPERATION, request, () -> CompletableFuture.failedFuture(failure));
     }
-    var response =
-        responses.respond(
-            route.operation(),
-            request,
-            () ->
-                admitted.handle(
-                    call,
-                    paced ->
-                        RequestPayment.mark(paced, marked -> operations.handle(route, marked))));
-    return route.handler().isLongRunning()
-        ? longRunningResponses.keepAlive(request, response)
-        : response;
+    if (!route.handler().isLongRunning()) {
+      return respond(route, request, call);
+    }
+    var early = new EarlyHeaders();
+    return longRunningResponses.keepAlive(
+        request, respond(route.offering(early), request, call), early);
+  }
+
+  private CompletionStage<S3Response> respond(Route route, S3Request request, S3Call call) {
+    return responses.respond(
+        route.operation(),
+        request,
+        () ->
+            admitted.handle(
+                call,
+                paced -> RequestPayment.mark(paced, marked -> operations.handle(route, marked))));
   }
 
   /**

@@ -2,6 +2,7 @@ package coffer.http;
 
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
+import coffer.http.s3.operation.EarlyHeaders;
 import coffer.http.server.ErrorResponse;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
@@ -47,11 +48,12 @@ final class LongRunningResponses {
   }
 
   /**
-   * Returns the response, or a stream if it takes too long.
+   * Returns the response, or a stream if it takes too long and the operation has offered headers.
    *
    * @param response the response of the operation; never fails
    */
-  CompletionStage<S3Response> keepAlive(S3Request request, CompletionStage<S3Response> response) {
+  CompletionStage<S3Response> keepAlive(
+      S3Request request, CompletionStage<S3Response> response, EarlyHeaders early) {
     var whole = response.toCompletableFuture();
     if (whole.isDone()) {
       return response;
@@ -59,11 +61,15 @@ final class LongRunningResponses {
     var first = new CompletableFuture<S3Response>();
     whole.thenAccept(first::complete);
     Timeouts.SHARED.unless(
-        first, intervalMax.toNanos(), () -> first.complete(stream(request, whole)));
+        first,
+        intervalMax.toNanos(),
+        () ->
+            early.demand().thenAccept(headers -> first.complete(stream(request, whole, headers))));
     return first;
   }
 
-  private S3Response stream(S3Request request, CompletableFuture<S3Response> whole) {
+  private S3Response stream(
+      S3Request request, CompletableFuture<S3Response> whole, Map<String, String> headers) {
     var last = whole.copy();
     Timeouts.SHARED.unless(last, TIME_MAX.toNanos(), () -> last.complete(timedOut(request)));
     Source<ByteString, NotUsed> bytes =
@@ -72,7 +78,8 @@ final class LongRunningResponses {
                 Source.completionStage(last.thenApply(LongRunningResponses::withoutDeclaration)))
             .keepAlive(intervalMax, () -> SPACE);
     return new S3Response(
-        200, Map.of("Content-Type", "application/xml"), new S3Response.Chunked(bytes));
+            200, Map.of("Content-Type", "application/xml"), new S3Response.Chunked(bytes))
+        .withAll(headers);
   }
 
   private static S3Response timedOut(S3Request request) {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.http.fakes.Samples;
+import coffer.http.s3.operation.EarlyHeaders;
 import coffer.http.server.ErrorResponse;
 import coffer.http.server.HttpServer;
 import coffer.http.server.TrustedProxies;
@@ -48,10 +49,30 @@ final class LongRunningResponsesTest {
   void fastResponseKeepsItsStatus() {
     var answers = new LongRunningResponses(Duration.ofMinutes(1));
     var answer = new CompletableFuture<S3Response>();
-    var given = answers.keepAlive(Samples.request("PUT", "/b/k", Map.of()), answer);
+    var given =
+        answers.keepAlive(Samples.request("PUT", "/b/k", Map.of()), answer, new EarlyHeaders());
     var refused = refused();
     answer.complete(refused);
     assertSame(refused, given.toCompletableFuture().join());
+  }
+
+  @Test
+  void responseDoesNotBeginWithoutItsHeaders() throws Exception {
+    var demanded = new CompletableFuture<Boolean>();
+    var early = new EarlyHeaders();
+    early.offerOnDemand(
+        () -> {
+          demanded.complete(true);
+          return new CompletableFuture<>();
+        });
+    var answer = new CompletableFuture<S3Response>();
+    var given =
+        new LongRunningResponses(INTERVAL_MAX)
+            .keepAlive(Samples.request("PUT", "/b/k", Map.of()), answer, early);
+    assertTrue(demanded.get(10, TimeUnit.SECONDS));
+    var copied = copied();
+    answer.complete(copied);
+    assertSame(copied, given.toCompletableFuture().join());
   }
 
   @Test
@@ -74,6 +95,7 @@ final class LongRunningResponsesTest {
               HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/b/k")).build(),
               HttpResponse.BodyHandlers.ofInputStream());
       assertEquals(200, begun.statusCode());
+      assertEquals(Optional.of("promised"), begun.headers().firstValue("x-amz-version-id"));
       var beginning = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n ";
       assertEquals(beginning, text(begun.body().readNBytes(beginning.length())));
       answer.complete(response);
@@ -91,7 +113,9 @@ final class LongRunningResponsesTest {
       ActorSystem system, Function<S3Request, CompletionStage<S3Response>> operation)
       throws Exception {
     var answers = new LongRunningResponses(INTERVAL_MAX);
-    return bind(system, request -> answers.keepAlive(request, operation.apply(request)));
+    var early = new EarlyHeaders();
+    early.offer(Map.of("x-amz-version-id", "promised"));
+    return bind(system, request -> answers.keepAlive(request, operation.apply(request), early));
   }
 
   private static int bind(

@@ -61,6 +61,21 @@ public interface Objects {
   CompletionStage<ObjectInfo> put(Put put);
 
   /**
+   * As {@link #put(Put)}, for a write whose client may be told its version ID before it ends. With
+   * such an ID, it fails with ConditionalRequestConflict if the key has got a newer version since.
+   *
+   * @param promisedId is asked just before the commit for a result of {@link #newVersionId}
+   */
+  default CompletionStage<ObjectInfo> put(Put put, Supplier<Optional<String>> promisedId) {
+    return put(put);
+  }
+
+  /** Makes a version ID for a write in progress; empty if the store cannot promise one. */
+  default CompletionStage<Optional<String>> newVersionId() {
+    return CompletableFuture.completedStage(Optional.empty());
+  }
+
+  /**
    * Appends {@code put.body()} to an object, whose size must equal {@code offset}; with offset 0 it
    * is created. The existing metadata is kept. Fails with PreconditionFailed, NoSuchKey,
    * InvalidWriteOffset, EncryptionTypeMismatch, TooManyParts or InvalidRequest, and with

@@ -71,6 +71,9 @@ public final class FeatureCheck implements PeerHandler {
   /** Re-encryption in place, whose calls and jobs earlier releases cannot read. */
   static final String REENCRYPTION = "reencryption";
 
+  /** Writes with a given version id, for which an earlier leader would choose another one. */
+  static final String PROMISED_VERSIONS = "promised-versions";
+
   /** Ended sessions, which earlier releases would go on accepting. */
   public static final String ENDED_SESSIONS = "ended-sessions";
 
@@ -107,6 +110,7 @@ public final class FeatureCheck implements PeerHandler {
           Map.entry(KEY_STATE, FeatureLevel.REVOCATION),
           Map.entry(JOBS, FeatureLevel.JOBS),
           Map.entry(REENCRYPTION, FeatureLevel.REVOCATION),
+          Map.entry(PROMISED_VERSIONS, FeatureLevel.REVOCATION),
           Map.entry(STAYING, FeatureLevel.JOBS),
           Map.entry(ENDED_SESSIONS, FeatureLevel.JOBS));
   private static final int NOT_FOUND = 404;

@@ -82,10 +82,15 @@ public interface ObjectIndex {
    * Stores {@code record} under its key; the replaced object becomes garbage or a noncurrent
    * version.
    *
+   * @param record if it has an id from {@link #newVersionId}, it gets that id or the call fails
+   *     with ConditionalRequestConflict
    * @return the new version's id, as {@link ObjectInfo#versionId}
    */
   CompletionStage<Optional<String>> put(
       Bucket bucket, ObjectRecord record, WriteCondition condition);
+
+  /** Makes the id of a version that is put later. Fails while a leader might ignore it. */
+  CompletionStage<String> newVersionId(Instant now);
 
   /**
    * Appends an extent to the object under {@code draft}'s key if its size is {@code offset}, or

@@ -15,6 +15,7 @@ import coffer.node.index.record.ObjectRecord;
 import coffer.node.index.record.StreamOwner;
 import coffer.node.index.record.StreamPage;
 import coffer.node.index.record.UploadRecord;
+import coffer.node.index.row.ObjectVersion;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.acl.Acl;
@@ -167,6 +168,14 @@ record ReplicatedIndex(
     var put = new IndexCall.Put(bucket, record, condition);
     var supported = supported(record.info().headers());
     return supported == NOTHING ? put(put) : supported.thenCompose(all -> put(put));
+  }
+
+  @Override
+  public CompletionStage<String> newVersionId(Instant now) {
+    long tail = ThreadLocalRandom.current().nextLong();
+    return features
+        .apply(FeatureCheck.PROMISED_VERSIONS)
+        .thenApply(_ -> ObjectVersion.next(now, 0, tail, false).id());
   }
 
   private CompletionStage<Optional<String>> put(IndexCall.Put put) {

@@ -63,11 +63,24 @@ public final class StoredObjects implements Objects {
   }
 
   @Override
+  public CompletionStage<Optional<String>> newVersionId() {
+    return index
+        .newVersionId(streams.clock().instant())
+        .thenApply(Optional::of)
+        .exceptionally(_ -> Optional.empty());
+  }
+
+  @Override
   public CompletionStage<ObjectInfo> put(Put put) {
+    return put(put, Optional::empty);
+  }
+
+  @Override
+  public CompletionStage<ObjectInfo> put(Put put, Supplier<Optional<String>> promisedId) {
     return room.put(put.bucket(), put.key(), put.body(), () -> stored(put))
         .thenCompose(
             extent -> {
-              var record = record(put, extent);
+              var record = record(put, extent, promisedId.get());
               return streams
                   .writer()
                   .committed(put.bucket(), extent, index.put(put.bucket(), record, put.condition()))
@@ -107,7 +120,11 @@ public final class StoredObjects implements Objects {
                     .committed(
                         put.bucket(),
                         extent,
-                        index.append(put.bucket(), record(put, extent), offset, put.condition())));
+                        index.append(
+                            put.bucket(),
+                            record(put, extent, Optional.empty()),
+                            offset,
+                            put.condition())));
   }
 
   private CompletionStage<Extent> stored(Put put) {
@@ -121,7 +138,7 @@ public final class StoredObjects implements Objects {
                     .write(put.bucket(), 1, under, put.etagRule(), put.body(), put.requester()));
   }
 
-  private static ObjectRecord record(Put put, Extent extent) {
+  private static ObjectRecord record(Put put, Extent extent, Optional<String> versionId) {
     var info =
         new ObjectInfo(
             put.key(),
@@ -131,6 +148,7 @@ public final class StoredObjects implements Objects {
             put.headers(),
             put.encryption(),
             extent.checksum(),
+            versionId,
             List.of());
     return new ObjectRecord(info, List.of(extent));
   }

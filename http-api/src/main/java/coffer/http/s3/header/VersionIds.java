@@ -5,6 +5,7 @@ import coffer.http.error.S3Exception;
 import coffer.http.wire.Query;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
+import coffer.store.bucket.Versioning;
 import coffer.store.object.ObjectInfo;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +27,11 @@ public final class VersionIds {
   /** Returns the IAM action for an object or, if the request has a version ID, for a version. */
   public static String action(Query query, String ofObject, String ofVersion) {
     return query.has(PARAMETER) ? ofVersion : ofObject;
+  }
+
+  /** Whether a write to the bucket gets a version ID other than {@code null}. */
+  public static boolean areAssigned(Bucket bucket) {
+    return bucket.versioning().equals(Optional.of(Versioning.ENABLED));
   }
 
   /** Returns the version ID in a request. */

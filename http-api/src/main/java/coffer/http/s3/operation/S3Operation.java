@@ -2,6 +2,7 @@ package coffer.http.s3.operation;
 
 import coffer.http.auth.S3Call;
 import coffer.http.wire.S3Response;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
 /** An operation of the S3 API. Stateless: its dependencies are passed to the constructor. */
@@ -13,6 +14,12 @@ public interface S3Operation {
    * coffer.kms.key.KmsException}.
    */
   CompletionStage<S3Response> handle(S3Call call);
+
+  /** Handles a call of a {@linkplain #isLongRunning long-running} operation. */
+  default CompletionStage<S3Response> handle(S3Call call, EarlyHeaders early) {
+    early.offer(Map.of());
+    return handle(call);
+  }
 
   /**
    * Whether the operation may take minutes, so that clients expect a response that begins before it

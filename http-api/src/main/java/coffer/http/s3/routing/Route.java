@@ -3,6 +3,7 @@ package coffer.http.s3.routing;
 import coffer.http.auth.S3Call;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
+import coffer.http.s3.operation.EarlyHeaders;
 import coffer.http.s3.operation.S3Operation;
 import coffer.http.s3.operation.bucketconfig.ChangeAbsentConfiguration;
 import coffer.http.s3.operation.bucketconfig.GetAbsentConfiguration;
@@ -111,6 +112,11 @@ public record Route(
   /** Handles a call, of whose parameters the handler sees only those of this operation. */
   public CompletionStage<S3Response> handle(S3Call call) {
     return handler.handle(S3Parameters.narrow(operation, call));
+  }
+
+  /** Returns the same operation for one call, whose response may begin with early headers. */
+  public Route offering(EarlyHeaders early) {
+    return with(call -> handler.handle(call, early));
   }
 
   /** Returns the same operation with another handler. */

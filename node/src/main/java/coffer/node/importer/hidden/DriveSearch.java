@@ -21,8 +21,8 @@ import java.util.Set;
 
 /**
  * The search of one bucket: below every listed key, and in each entry of a folder that the listing
- * does not account for. The drives only suggest versions, since one of
- * them may be out of date: a version counts if the S3 API confirms it.
+ * does not account for. The drives only suggest versions, since one of them may be out of date: a
+ * version counts if the S3 API confirms it.
  */
 final class DriveSearch {
   /** What is found is held in memory. */
@@ -172,8 +172,8 @@ final class DriveSearch {
   }
 
   /**
-   * Empty if the version does not exist, or is too damaged to be read. A delete marker has none, and
-   * SSE-C withholds them.
+   * Empty if the version does not exist, or is too damaged to be read. A delete marker has none,
+   * and SSE-C withholds them.
    */
   private Optional<Map<String, String>> headers(String key, XlMeta.Entry entry) {
     // MinIO reports damage as a failure that may pass, and waiting would take minutes for each key.

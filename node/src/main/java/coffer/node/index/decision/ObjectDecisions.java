@@ -116,8 +116,13 @@ final class ObjectDecisions {
     }
     var key = fresh.info().key();
     var version = VersionDecisions.displace(view, changes, bucket, key, present, fresh.tail(), now);
+    var promised = fresh.version();
+    if (promised.isPresent()) {
+      VersionDecisions.requireFit(view, bucket, key, present, promised.get());
+    }
     var placed =
-        LockDecisions.withDefault(bucket, version.map(fresh::withVersion).orElse(fresh), now);
+        LockDecisions.withDefault(
+            bucket, promised.or(() -> version).map(fresh::withVersion).orElse(fresh), now);
     changes.put(RowKeys.object(bucket.id(), key), placed);
     return placed;
   }

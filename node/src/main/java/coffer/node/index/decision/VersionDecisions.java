@@ -73,6 +73,22 @@ final class VersionDecisions {
     return Optional.of(next);
   }
 
+  /** Fails unless a version whose id the client already has can become the latest of its key. */
+  static void requireFit(
+      IndexView view,
+      Bucket bucket,
+      String key,
+      Optional<ObjectRow> present,
+      ObjectVersion promised) {
+    if (!bucket.versioning().equals(Optional.of(Versioning.ENABLED))
+        || promised.order() <= latestOrder(view, bucket, key, present)) {
+      throw new StoreException(
+          Failure.CONFLICT,
+          "The key has got a newer version during this copy, or versioning was suspended. Repeat"
+              + " the request.");
+    }
+  }
+
   private static long latestOrder(
       IndexView view, Bucket bucket, String key, Optional<ObjectRow> present) {
     return present

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.index.record.ObjectRecord;
 import coffer.node.index.record.Samples;
+import coffer.node.index.row.ObjectVersion;
 import coffer.node.index.row.RowKeys;
 import coffer.store.Failure;
 import coffer.store.StoreException;
@@ -99,6 +100,32 @@ final class VersionDecisionsTest {
       assertEquals(whole, listed(size), "pages of " + size);
     }
     return whole;
+  }
+
+  private Optional<String> putAs(Bucket bucket, String versionId, int write) {
+    var object = Samples.object("k", "e" + write, Samples.extent(1, write, 3, Samples.run(write)));
+    var promised =
+        new ObjectRecord(object.info().withVersionId(Optional.of(versionId)), object.extents());
+    return view.apply(ObjectDecisions.put(view, bucket, promised, ALWAYS, NOW.plusSeconds(60)));
+  }
+
+  @Test
+  void promisedIdIsKeptOnlyAsTheLatestVersion() {
+    put(ENABLED, "k", 1);
+    var promised = ObjectVersion.next(NOW.plusSeconds(10), 0, 7, false).id();
+    assertEquals(Optional.of(promised), putAs(ENABLED, promised, 2));
+    assertEquals(Optional.of("e2"), etag("k", Optional.of(promised)));
+
+    hide(ENABLED, "k");
+    var overtaken = ObjectVersion.next(NOW.plusSeconds(10), 0, 8, false).id();
+    var later = ObjectVersion.next(NOW.plusSeconds(20), 0, 9, false).id();
+    Map.of(overtaken, ENABLED, later, SUSPENDED)
+        .forEach(
+            (id, bucket) ->
+                assertEquals(
+                    Failure.CONFLICT,
+                    assertThrows(StoreException.class, () -> putAs(bucket, id, 3)).failure()));
+    assertEquals(List.of("k-!", "ke2", "ke1"), listed());
   }
 
   @Test

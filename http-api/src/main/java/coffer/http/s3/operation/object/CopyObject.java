@@ -18,6 +18,7 @@ import coffer.http.s3.header.StorageClasses;
 import coffer.http.s3.header.VersionIds;
 import coffer.http.s3.header.WriteConditions;
 import coffer.http.s3.header.WriteHeaders;
+import coffer.http.s3.operation.EarlyHeaders;
 import coffer.http.s3.operation.RequestBodies;
 import coffer.http.s3.operation.S3Operation;
 import coffer.http.wire.Headers;
@@ -96,12 +97,17 @@ public final class CopyObject implements S3Operation {
 
   @Override
   public CompletionStage<S3Response> handle(S3Call call) {
-    return access
-        .authorize(call, "s3:PutObject", Need.WRITE)
-        .thenCompose(bucket -> copy(call, bucket));
+    return handle(call, new EarlyHeaders());
   }
 
-  private CompletionStage<S3Response> copy(S3Call call, Bucket bucket) {
+  @Override
+  public CompletionStage<S3Response> handle(S3Call call, EarlyHeaders early) {
+    return access
+        .authorize(call, "s3:PutObject", Need.WRITE)
+        .thenCompose(bucket -> copy(call, bucket, early));
+  }
+
+  private CompletionStage<S3Response> copy(S3Call call, Bucket bucket, EarlyHeaders early) {
     var headers = call.request().headers();
     var key = ObjectKeys.of(call.request());
     UnsupportedObjectHeaders.check(bucket, headers);
@@ -139,7 +145,11 @@ public final class CopyObject implements S3Operation {
                             BucketNames.kindOf(source.bucket()) == BucketKind.DIRECTORY
                                 ? chosen.withoutBucketKey()
                                 : chosen;
-                        return store(call, bucket, key, kept, how, condition, algorithm, handle);
+                        var known = WriteHeaders.ofEncryption(bucket, key, how, headers);
+                        known.putAll(from.header());
+                        var version = offer(early, bucket, known);
+                        return store(
+                            call, bucket, key, kept, how, condition, algorithm, handle, version);
                       })
                   .thenApply(
                       info ->
@@ -150,6 +160,17 @@ public final class CopyObject implements S3Operation {
             });
   }
 
+  /** Offers the headers that are known, and a version ID if the copy will have one. */
+  private VersionPromise offer(EarlyHeaders early, Bucket bucket, Map<String, String> known) {
+    var version = new VersionPromise();
+    if (VersionIds.areAssigned(bucket)) {
+      early.offerOnDemand(() -> objects.newVersionId().thenCompose(id -> version.make(id, known)));
+    } else {
+      early.offer(known);
+    }
+    return version;
+  }
+
   private CompletionStage<ObjectInfo> store(
       S3Call call,
       Bucket bucket,
@@ -158,7 +179,8 @@ public final class CopyObject implements S3Operation {
       ObjectEncryption how,
       WriteCondition condition,
       Optional<ChecksumAlgorithm> asked,
-      Handle source) {
+      Handle source,
+      VersionPromise version) {
     var info = source.info();
     var rule = EtagRules.of(bucket, how);
     var algorithm = asked.or(() -> info.checksum().map(Checksum::algorithm));
@@ -173,7 +195,8 @@ public final class CopyObject implements S3Operation {
               return call.changing(objects, bucket, "CopyObject")
                   .put(
                       new Objects.Put(
-                          bucket, key, kept, how, rule, condition, body, call.requester()));
+                          bucket, key, kept, how, rule, condition, body, call.requester()),
+                      version::atCommit);
             });
   }
 

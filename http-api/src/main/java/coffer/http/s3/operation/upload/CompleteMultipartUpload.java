@@ -14,6 +14,7 @@ import coffer.http.s3.header.NumberParameters;
 import coffer.http.s3.header.ObjectKeys;
 import coffer.http.s3.header.VersionIds;
 import coffer.http.s3.header.WriteConditions;
+import coffer.http.s3.operation.EarlyHeaders;
 import coffer.http.s3.operation.RequestBodies;
 import coffer.http.s3.operation.S3Operation;
 import coffer.http.s3.operation.object.RequestProvenance;
@@ -66,6 +67,15 @@ public final class CompleteMultipartUpload implements S3Operation {
 
   @Override
   public CompletionStage<S3Response> handle(S3Call call) {
+    return handle(call, new EarlyHeaders());
+  }
+
+  /**
+   * Offers no headers, so the response waits for the commit, which assigns the version ID. That
+   * moves no data, and a client that gives up gets the same answer to its retry.
+   */
+  @Override
+  public CompletionStage<S3Response> handle(S3Call call, EarlyHeaders early) {
     return access
         .authorize(call, "s3:PutObject", Need.WRITE)
         .thenCompose(bucket -> complete(call, bucket));

@@ -12,6 +12,7 @@ import coffer.http.s3.header.ChecksumHeaders;
 import coffer.http.s3.header.EntityTags;
 import coffer.http.s3.header.HttpDates;
 import coffer.http.s3.header.ObjectKeys;
+import coffer.http.s3.operation.EarlyHeaders;
 import coffer.http.s3.operation.RequestBodies;
 import coffer.http.s3.operation.S3Operation;
 import coffer.http.s3.operation.object.CopySource;
@@ -32,6 +33,7 @@ import coffer.store.object.Uploads.Part;
 import coffer.store.object.Uploads.Upload;
 import coffer.store.text.XmlWriter;
 import java.time.Clock;
+import java.util.HashMap;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -66,12 +68,17 @@ public final class UploadPartCopy implements S3Operation {
 
   @Override
   public CompletionStage<S3Response> handle(S3Call call) {
-    return access
-        .authorize(call, "s3:PutObject", Need.WRITE)
-        .thenCompose(bucket -> copy(call, bucket));
+    return handle(call, new EarlyHeaders());
   }
 
-  private CompletionStage<S3Response> copy(S3Call call, Bucket bucket) {
+  @Override
+  public CompletionStage<S3Response> handle(S3Call call, EarlyHeaders early) {
+    return access
+        .authorize(call, "s3:PutObject", Need.WRITE)
+        .thenCompose(bucket -> copy(call, bucket, early));
+  }
+
+  private CompletionStage<S3Response> copy(S3Call call, Bucket bucket, EarlyHeaders early) {
     var request = call.request();
     var headers = request.headers();
     var key = ObjectKeys.of(request);
@@ -95,6 +102,11 @@ public final class UploadPartCopy implements S3Operation {
                           if (bucket.kind() == BucketKind.DIRECTORY) {
                             encryption.forPartCopy(bucket, upload.encryption(), headers);
                           }
+                          var known =
+                              new HashMap<>(
+                                  EncryptionDecider.describe(upload.encryption(), headers));
+                          known.putAll(from.header());
+                          early.offer(known);
                           return store(call, bucket, upload, number, from.handle());
                         })
                     .thenApply(response -> response.withAll(from.header())));
