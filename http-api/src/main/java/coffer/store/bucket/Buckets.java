@@ -38,12 +38,19 @@ public interface Buckets {
   CompletionStage<Void> delete(Bucket bucket);
 
   /**
-   * Lists a page of the account's buckets of one type, sorted by name.
+   * Lists a page of the account's buckets of one type, sorted by name. Leaves out those of a zone
+   * that does not answer.
    *
    * @param after return names greater than this one; empty to start from the beginning
    * @param limit maximum number of buckets, 1 to 10,000
    */
   CompletionStage<List<Bucket>> list(BucketKind kind, String account, String after, int limit);
+
+  /** As {@link #list}, but fails with ServiceUnavailable if a zone does not answer. */
+  default CompletionStage<List<Bucket>> listCompletely(
+      BucketKind kind, String account, String after, int limit) {
+    return list(kind, account, after, limit);
+  }
 
   /** What counts against the bucket's quota, with all acknowledged writes; empty if not known. */
   default CompletionStage<Optional<QuotaUse>> use(Bucket bucket) {

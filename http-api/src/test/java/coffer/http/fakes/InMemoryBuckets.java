@@ -1,5 +1,7 @@
 package coffer.http.fakes;
 
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.Buckets;
@@ -16,12 +18,27 @@ public final class InMemoryBuckets implements Buckets {
   /** Runs once before the next replacement, to simulate a concurrent change. */
   private Optional<Runnable> beforeReplace = Optional.empty();
 
+  private boolean hasLostZone;
+
   public InMemoryBuckets(Bucket... present) {
     List.of(present).forEach(this::put);
   }
 
   public void beforeNextReplace(Runnable other) {
     beforeReplace = Optional.of(other);
+  }
+
+  /** Makes complete listings fail. */
+  public void loseZone() {
+    hasLostZone = true;
+  }
+
+  @Override
+  public CompletionStage<List<Bucket>> listCompletely(
+      BucketKind kind, String account, String after, int limit) {
+    return hasLostZone
+        ? CompletableFuture.failedStage(new StoreException(Failure.UNAVAILABLE))
+        : list(kind, account, after, limit);
   }
 
   public Bucket get(String name) {

@@ -184,6 +184,12 @@ public final class ShardedBuckets implements Buckets {
   }
 
   @Override
+  public CompletionStage<List<Bucket>> listCompletely(
+      BucketKind kind, String account, String after, int limit) {
+    return index.listBucketsCompletely(kind, account, after, limit);
+  }
+
+  @Override
   public CompletionStage<Optional<QuotaUse>> use(Bucket bucket) {
     return index.quotas().use(bucket);
   }

@@ -1,9 +1,12 @@
 package coffer.node.index;
 
 import coffer.kms.stage.Reason;
+import coffer.kms.stage.StageFailure;
 import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexCalls;
 import coffer.node.index.call.IndexReply;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
 import java.time.Duration;
@@ -25,7 +28,7 @@ final class BucketLists {
 
   private BucketLists() {}
 
-  /** One page of the buckets of all groups, by name. */
+  /** One page of the buckets of those groups that answer, by name. */
   static CompletionStage<List<Bucket>> of(
       IndexCalls calls, List<String> groups, IndexCall.ListBuckets call) {
     if (groups.size() == 1) {
@@ -34,6 +37,34 @@ final class BucketLists {
           .thenApply(IndexReply.Buckets::buckets);
     }
     return merged(groups.stream().map(group -> ofZone(calls, group, call)), call.limit());
+  }
+
+  /** One page of the buckets of all groups, by name; fails unless every group answers. */
+  static CompletionStage<List<Bucket>> complete(
+      IndexCalls calls, List<String> groups, IndexCall.ListBuckets call) {
+    if (groups.size() == 1) {
+      return of(calls, groups, call);
+    }
+    return merged(
+        groups.stream()
+            .map(
+                group ->
+                    calls
+                        .call(group, call, IndexReply.Buckets.class)
+                        .thenApply(IndexReply.Buckets::buckets)
+                        .exceptionallyCompose(
+                            failure -> CompletableFuture.failedStage(naming(group, failure)))),
+        call.limit());
+  }
+
+  private static Throwable naming(String group, Throwable failure) {
+    var cause = StageFailure.cause(failure);
+    return cause instanceof StoreException silent && silent.failure() == Failure.UNAVAILABLE
+        ? new StoreException(
+            Failure.UNAVAILABLE,
+            "The buckets cannot be listed, because %s does not answer."
+                .formatted(group.replace('/', ' ')))
+        : cause;
   }
 
   /** One page of the buckets of all accounts; fails unless every group answers. */

@@ -69,6 +69,10 @@ public interface ObjectIndex {
   CompletionStage<List<Bucket>> listBuckets(
       BucketKind kind, String account, String after, int limit);
 
+  /** As {@link #listBuckets}, but fails if a zone does not answer. */
+  CompletionStage<List<Bucket>> listBucketsCompletely(
+      BucketKind kind, String account, String after, int limit);
+
   /**
    * A page of the buckets of both kinds and all accounts, also of those that this node does not
    * know, by name. Fails if a zone does not answer.

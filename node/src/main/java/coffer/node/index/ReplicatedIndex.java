@@ -151,6 +151,13 @@ record ReplicatedIndex(
   }
 
   @Override
+  public CompletionStage<List<Bucket>> listBucketsCompletely(
+      BucketKind kind, String account, String after, int limit) {
+    return BucketLists.complete(
+        calls, homes.of(kind), new IndexCall.ListBuckets(account, after, limit));
+  }
+
+  @Override
   public CompletionStage<List<Bucket>> allBuckets(String after, int limit) {
     return features
         .apply(FeatureCheck.JOBS)

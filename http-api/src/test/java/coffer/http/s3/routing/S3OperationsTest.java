@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class S3OperationsTest {
   /**
@@ -74,6 +75,24 @@ final class S3OperationsTest {
             .filter(route -> route.handler().isLongRunning())
             .map(Route::operation)
             .collect(Collectors.toSet()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void directoryBucketsAreListedWithoutAZoneOnlyOnRequest(boolean partial) {
+    var buckets = new InMemoryBuckets();
+    buckets.loseZone();
+    var clock = Clock.fixed(Samples.NOW, ZoneOffset.UTC);
+    var route =
+        Tables.of(buckets, Unreachable.of(Objects.class), Unreachable.of(Uploads.class), clock)
+            .stream()
+            .filter(row -> row.operation().equals("ListDirectoryBuckets"))
+            .findFirst()
+            .orElseThrow();
+    var headers = partial ? Map.of("x-coffer-partial-listing", "true") : Map.<String, String>of();
+    var listed = route.handle(Samples.call(Samples.root(), "GET", "/", headers));
+    assertEquals(
+        partial, listed.handle((_, failure) -> failure == null).toCompletableFuture().join());
   }
 
   private static boolean isDenied(Route route, String actions) {

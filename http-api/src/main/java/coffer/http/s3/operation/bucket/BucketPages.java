@@ -18,9 +18,14 @@ import java.util.concurrent.CompletionStage;
 final class BucketPages {
   private static final int FETCH = 1000;
 
-  private final Buckets buckets;
+  /** One of the listings of {@link Buckets}. */
+  interface Source {
+    CompletionStage<List<Bucket>> list(BucketKind kind, String account, String after, int limit);
+  }
 
-  BucketPages(Buckets buckets) {
+  private final Source buckets;
+
+  BucketPages(Source buckets) {
     this.buckets = buckets;
   }
 

@@ -24,7 +24,7 @@ public final class ListBuckets implements S3Operation {
   private final String region;
 
   public ListBuckets(Buckets buckets, Access access, String region) {
-    this.pages = new BucketPages(buckets);
+    this.pages = new BucketPages(buckets::listCompletely);
     this.access = access;
     this.region = region;
   }

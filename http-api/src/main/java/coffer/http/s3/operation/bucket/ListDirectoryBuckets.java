@@ -17,11 +17,14 @@ import java.util.concurrent.CompletionStage;
 public final class ListDirectoryBuckets implements S3Operation {
   private static final int BUCKETS_MAX = 1000;
 
-  private final BucketPages pages;
+  /** The header by which the console accepts a list without the zones that do not answer. */
+  private static final String PARTIAL = "x-coffer-partial-listing";
+
+  private final Buckets buckets;
   private final Access access;
 
   public ListDirectoryBuckets(Buckets buckets, Access access) {
-    this.pages = new BucketPages(buckets);
+    this.buckets = buckets;
     this.access = access;
   }
 
@@ -31,7 +34,8 @@ public final class ListDirectoryBuckets implements S3Operation {
     var query = call.request().query();
     var account = call.caller().principal().account();
     int limit = BucketPages.number(query, "max-directory-buckets", 0, BUCKETS_MAX, BUCKETS_MAX);
-    return pages
+    boolean partial = call.request().headers().first(PARTIAL).orElse("").equals("true");
+    return new BucketPages(partial ? buckets::list : buckets::listCompletely)
         .page(BucketKind.DIRECTORY, account, query.first("continuation-token"), "", limit)
         .thenApply(
             page -> {
