@@ -25,7 +25,8 @@ import java.util.function.BooleanSupplier;
 
 /**
  * The change of an object's KMS key: the data keys of its streams are wrapped under a new sealed
- * key, and the index replaces all of them at once. Begins again if the object changes meanwhile.
+ * key, and the index replaces all of them at once if they fit into a log entry. Begins again if the
+ * object changes meanwhile.
  *
  * @param dataKeysLeaked whether the data must be encrypted anew instead. A data key that has leaked
  *     would otherwise pass for a safe one under its new sealed key
@@ -82,16 +83,32 @@ record Rewrapping(
                 wrapped(object.extents(), under, List.of())
                     .thenCompose(
                         keys ->
-                            index.reencrypt(
-                                bucket,
-                                key,
+                            commit(
+                                object,
                                 versionId,
                                 new NewKeys(
                                     object.extents().stream().map(Extent::wrappedKey).toList(),
                                     changed,
                                     under,
-                                    keys),
-                                despiteLock)));
+                                    keys))));
+  }
+
+  /** The index checks the lock before the size, so the pages need no check of their own. */
+  private CompletionStage<Optional<ObjectInfo>> commit(
+      ObjectRecord object, Optional<String> versionId, NewKeys keys) {
+    return index
+        .reencrypt(bucket, key, versionId, keys, despiteLock)
+        .exceptionallyCompose(
+            failure ->
+                NewKeys.areTooMany(failure)
+                    ? new PagedRewrapping(index, owner(object.info()), object.extents(), keys)
+                        .commit()
+                        .thenCompose(_ -> index.info(bucket, key, versionId))
+                    : CompletableFuture.failedStage(failure));
+  }
+
+  private StreamOwner owner(ObjectInfo object) {
+    return StreamOwner.version(bucket, key, object.versionId().orElse("null"));
   }
 
   /** The caller chose the new encryption for an object that may have been replaced since. */
@@ -109,7 +126,6 @@ record Rewrapping(
         && !(despiteLock && object.encryption().algorithm().usesKms())) {
       throw NewKeys.locked();
     }
-    var owner = StreamOwner.version(bucket, key, object.versionId().orElse("null"));
     var plan =
         new ReencryptionPlan(
             present -> {
@@ -120,7 +136,7 @@ record Rewrapping(
             requester,
             ReencryptionPlan.Pacer.NONE);
     return CompletableFuture.supplyAsync(
-            () -> new Reencryptor(index, streams).reencrypt(owner, plan),
+            () -> new Reencryptor(index, streams).reencrypt(owner(object), plan),
             task -> Thread.ofVirtual().name("coffer-reencryption").start(task))
         .thenCompose(_ -> index.info(bucket, key, versionId));
   }

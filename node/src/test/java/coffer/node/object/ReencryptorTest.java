@@ -243,6 +243,36 @@ final class ReencryptorTest {
     assertFalse(reencryptor.dependsOn(OBJECT, IS_OLD));
   }
 
+  /** Inline parts fill a log entry sooner than the 8,000 and more of a multipart upload. */
+  @Test
+  void objectThatExceedsALogEntryIsRewrappedInPagesAndKeepsItsBlobs() {
+    var inline = "x".repeat(16_000);
+    get(objects.put(put(OLD, "y".repeat(60_000))));
+    for (int part = 0; part < 210; part++) {
+      get(objects.append(put(OLD, inline), 60_000L + part * inline.length()));
+    }
+    var content = content();
+    var before = stored();
+    Runnable rewrap =
+        () -> get(objects.reencrypt(BUCKET, "k", Optional.empty(), OLD.withKey("new"), REQUESTER));
+    beforeCommits.add(() -> {});
+    beforeCommits.add(
+        () -> {
+          throw new StoreException(Failure.UNAVAILABLE);
+        });
+    assertThrows(CompletionException.class, rewrap::run);
+    assertEquals(content, content());
+    assertEquals(List.of("new"), PartKeys.of(stored().info().headers()));
+
+    rewrap.run();
+    assertEquals(content, content());
+    assertEquals(OLD.withKey("new"), stored().info().encryption());
+    assertEquals(before.info().headers(), stored().info().headers());
+    assertFalse(reencryptor.dependsOn(OBJECT, IS_OLD));
+    assertEquals(before.extents().getFirst().location(), stored().extents().getFirst().location());
+    assertEquals(List.of(), get(index.garbage("region", 100)));
+  }
+
   private Outcome move(StreamOwner owner) {
     return reencryptor.reencrypt(
         owner,

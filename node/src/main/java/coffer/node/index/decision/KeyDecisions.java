@@ -53,7 +53,8 @@ final class KeyDecisions {
               var extents = ObjectDecisions.extents(view, bucket, row);
               requireSame(extents, keys);
               for (int at = 0; at < extents.size(); at++) {
-                var extent = rewrapped(extents.get(at), keys, at);
+                var extent =
+                    extents.get(at).rewrapped(keys.sealedKey(), keys.wrappedKeys().get(at));
                 streams.put(
                     RowKeys.extent(bucket.id(), row.group(), extent.partNumber()),
                     ExtentCodec.encode(extent, Optional.of(keys.sealedKey())));
@@ -61,9 +62,7 @@ final class KeyDecisions {
               return row.withHeader(PartKeys.HEADER, "").under(keys.encryption(), keys.sealedKey());
             });
     if (streams.bytes() > CHANGES_BYTES_MAX) {
-      throw new StoreException(
-          Failure.INVALID_REQUEST,
-          "The object has too many parts for UpdateObjectEncryption: re-encrypt or copy it.");
+      throw NewKeys.tooMany();
     }
     decision.changes().addAll(streams);
     return decision;
@@ -86,19 +85,5 @@ final class KeyDecisions {
     if (!same) {
       throw new StoreException(Failure.CONFLICT);
     }
-  }
-
-  private static Extent rewrapped(Extent extent, NewKeys keys, int at) {
-    return new Extent(
-        extent.partNumber(),
-        extent.plainLength(),
-        extent.streamId(),
-        keys.sealedKey(),
-        keys.wrappedKeys().get(at),
-        extent.streamHeader(),
-        extent.location(),
-        extent.etag(),
-        extent.checksum(),
-        extent.lastModified());
   }
 }

@@ -101,8 +101,9 @@ final class StreamDecisions {
   }
 
   /**
-   * Replaces streams, whose blobs become garbage. Fails with ConditionalRequestConflict if the
-   * owner or one of these streams has been deleted, replaced or rewrapped.
+   * Replaces streams, whose blobs become garbage, or only their keys. Fails with
+   * ConditionalRequestConflict if the owner or one of these streams has been deleted, replaced or
+   * rewrapped.
    *
    * @return whether the owner has the new encryption now. A part that a client has added meanwhile
    *     can prevent that
@@ -135,6 +136,12 @@ final class StreamDecisions {
       if (old.plainLength() != extent.plainLength()) {
         throw new IllegalStateException("re-encryption would change the length of a stream");
       }
+      if (replacement.keepsStream()) {
+        // Repair may have given the stream another blob since the caller read it.
+        var rewrapped = old.rewrapped(extent.sealedKey(), extent.wrappedKey());
+        changes.put(key, ExtentCodec.encode(rewrapped, Optional.of(after.sealedKey())));
+        continue;
+      }
       GarbageDecisions.drop(changes, key, stored, now);
       changes.put(key, ExtentCodec.encode(extent, Optional.of(after.sealedKey())));
       if (owner.uploadId().isPresent()) {
@@ -146,6 +153,7 @@ final class StreamDecisions {
 
   private static boolean isStored(IndexView view, Bucket bucket, OwnerRow row, NewStreams streams) {
     return streams.replacements().stream()
+        .filter(replacement -> !replacement.keepsStream())
         .map(NewStreams.Replacement::extent)
         .anyMatch(
             extent ->

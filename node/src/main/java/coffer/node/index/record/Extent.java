@@ -42,4 +42,19 @@ public record Extent(
    * @param storedLength ciphertext bytes
    */
   public record Blob(String blobId, long storedLength) implements Location {}
+
+  /** The same stream, whose data key is wrapped under another sealed key. */
+  public Extent rewrapped(SealedKey under, byte[] wrapped) {
+    return new Extent(
+        partNumber,
+        plainLength,
+        streamId,
+        under,
+        wrapped,
+        streamHeader,
+        location,
+        etag,
+        checksum,
+        lastModified);
+  }
 }

@@ -1,6 +1,7 @@
 package coffer.node.index.record;
 
 import coffer.kms.envelope.SealedKey;
+import coffer.kms.stage.StageFailure;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.encryption.ObjectEncryption;
@@ -18,6 +19,20 @@ public record NewKeys(
     ObjectEncryption encryption,
     SealedKey sealedKey,
     List<byte[]> wrappedKeys) {
+  private static final String TOO_MANY =
+      "The object has too many parts for UpdateObjectEncryption: re-encrypt or copy it.";
+
+  /** The refusal of keys whose extents do not fit into one log entry. */
+  public static StoreException tooMany() {
+    return new StoreException(Failure.INVALID_REQUEST, TOO_MANY);
+  }
+
+  /** Whether a failure is that of {@link #tooMany}, perhaps from another node. */
+  public static boolean areTooMany(Throwable failure) {
+    return StageFailure.cause(failure) instanceof StoreException refused
+        && TOO_MANY.equals(refused.getMessage());
+  }
+
   /** The refusal of new keys for a locked version. */
   public static StoreException locked() {
     return new StoreException(

@@ -24,7 +24,12 @@ public record NewStreams(
    *
    * @param streamId the stream that the part must still have
    */
-  public record Replacement(String streamId, Extent extent) {}
+  public record Replacement(String streamId, Extent extent) {
+    /** Whether the stream stays, and only its keys are new. */
+    public boolean keepsStream() {
+      return streamId.equals(extent.streamId());
+    }
+  }
 
   /**
    * Whether a stream must be replaced before its owner's row can change from one sealed key to
