@@ -1,17 +1,22 @@
 package coffer.clients;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.leniency.BothModes;
 import coffer.leniency.Leniency;
 import coffer.leniency.Strictness;
 import coffer.node.cluster.status.ClusterStatus;
+import coffer.node.config.StartException;
 import coffer.node.folder.part.Part;
 import coffer.node.runtime.Folders;
 import coffer.store.event.Bound;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -34,6 +39,21 @@ final class UpgradeIT {
       server.restart();
       StoredData.assertHeldBy(release, server);
     }
+  }
+
+  @Test
+  void startThatFailsOnItsPortLeavesTheFolderToItsRelease(@TempDir Path folder) throws Exception {
+    var data = StoredData.unpack("3bcc319", folder);
+    var identity = Files.readString(data.resolve("identity"));
+    try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      var options = List.of("--data", data.toString(), "--port", "" + taken.getLocalPort());
+      var refused =
+          assertThrows(
+              StartException.class, () -> new EmbeddedNode(options, Map.of(), Clock.systemUTC()));
+      assertTrue(
+          String.valueOf(refused.getMessage()).contains("cannot listen"), refused.getMessage());
+    }
+    assertEquals(identity, Files.readString(data.resolve("identity")));
   }
 
   @BothModes(Leniency.UNBLOCKED_NEW_BUCKET)

@@ -98,10 +98,16 @@ public final class DataFolder implements AutoCloseable {
   /**
    * Makes earlier releases refuse the folder. A node does this before it writes what they would
    * misread, and before it tells others its feature level.
+   *
+   * @param trial runs first unless they refuse it already; if it fails, the folder stays open to
+   *     them
    */
-  public void closeToEarlierReleases() {
+  public void closeToEarlierReleases(Runnable trial) {
     try {
-      identity.raiseVersion(path);
+      if (FolderIdentity.isOfEarlierRelease(path)) {
+        trial.run();
+        identity.raiseVersion(path);
+      }
     } catch (IOException failed) {
       throw new StartException("cannot upgrade the data folder " + path + ": " + Reason.of(failed));
     }

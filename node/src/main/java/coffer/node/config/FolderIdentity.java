@@ -76,6 +76,11 @@ record FolderIdentity(String cluster, String node, String zone) {
     }
   }
 
+  /** Whether the file has the version of an earlier release. */
+  static boolean isOfEarlierRelease(Path folder) throws IOException {
+    return !VERSION.equals(CheckedFile.load(folder.resolve(FILE)).getProperty("version"));
+  }
+
   /** Gives the file of a locked folder this release's version. */
   void raiseVersion(Path folder) throws IOException {
     var file = folder.resolve(FILE);

@@ -3,6 +3,8 @@ package coffer.node.start;
 import coffer.http.observe.accesslog.AccessLog;
 import coffer.kms.stage.Reason;
 import coffer.node.config.AccessLogSettings;
+import coffer.node.config.DataFolder;
+import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.object.filesystem.ServedFolders;
 import java.io.IOException;
@@ -26,13 +28,7 @@ final class JoinTrial {
     var settings = opened.settings();
     EssentialSettings.of(settings).requireSameAs(peering.others(), peering.calls());
     requireFree(peering.self().host(), peering.self().raftPort());
-    requireFree(settings.host(), settings.port());
-    KeyServices.requireValidAccounts(
-        settings,
-        settings
-            .rootCredentials()
-            .orElseGet(() -> opened.folder().rootCredentials().credentials()));
-    settings.accessLog().ifPresent(log -> tryAccessLog(log, opened.clock()));
+    tryClientSettings(settings, opened.folder(), opened.clock());
     if (settings.tls()) {
       opened.authority().endpoint(EndpointHosts.of(settings.domains(), settings.host()));
     }
@@ -47,6 +43,15 @@ final class JoinTrial {
     }
   }
 
+  /** Tries the port for clients, the configured accounts and the access log. */
+  static void tryClientSettings(NodeSettings settings, DataFolder folder, Clock clock) {
+    requireFree(settings.host(), settings.port());
+    KeyServices.requireValidAccounts(
+        settings,
+        settings.rootCredentials().orElseGet(() -> folder.rootCredentials().credentials()));
+    settings.accessLog().ifPresent(log -> tryAccessLog(log, clock));
+  }
+
   private static void tryAccessLog(AccessLogSettings log, Clock clock) {
     try {
       new AccessLog(log.folder(), false, log.rotation(), clock).close();
@@ -55,7 +60,7 @@ final class JoinTrial {
     }
   }
 
-  private static void requireFree(String host, int port) {
+  static void requireFree(String host, int port) {
     try (var trial = new ServerSocket()) {
       trial.setReuseAddress(true);
       trial.bind(new InetSocketAddress(host, port));

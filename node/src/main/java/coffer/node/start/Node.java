@@ -265,7 +265,7 @@ public final class Node implements AutoCloseable {
     stopWith("root key", rootKey);
     parts.require(rootKey);
     UserPolicyReview.run(settings.accounts(), folder.path());
-    folder.closeToEarlierReleases();
+    folder.closeToEarlierReleases(() -> UpgradeTrial.run(settings, folder, several, clock));
     LOG.info("sized for {}", Machine.here().describe(settings.indexCache()));
     var time = NodeClock.start(folder.path(), clock, LabAccess.lead(), workers);
     stopWith("clock", time);

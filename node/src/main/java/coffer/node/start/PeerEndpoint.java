@@ -119,13 +119,9 @@ final class PeerEndpoint implements AutoCloseable {
           "the data folder %s has not finished joining its cluster: start it with --join again"
               .formatted(folder.path()));
     }
-    var host =
-        settings.cluster().map(given -> given.host()).or(() -> kept.map(Place::host)).orElseThrow();
-    int port =
-        settings
-            .cluster()
-            .map(given -> given.port().orElse(kept.map(Place::port).orElse(given.portOrDefault())))
-            .orElseGet(() -> kept.orElseThrow().port());
+    var address = address(settings, kept);
+    var host = address.getHostString();
+    int port = address.getPort();
     var name = new NodeName(folder.clusterId(), settings.zone(), folder.nodeId());
     var tls = new NodeTls(authority, name, List.of(host));
     var gate = gate(fence, book);
@@ -389,5 +385,17 @@ final class PeerEndpoint implements AutoCloseable {
     discovery.close();
     server.close();
     calls.close();
+  }
+
+  /** The first of the node's cluster ports, unresolved. */
+  static InetSocketAddress address(NodeSettings settings, Optional<Place> kept) {
+    var host =
+        settings.cluster().map(given -> given.host()).or(() -> kept.map(Place::host)).orElseThrow();
+    int port =
+        settings
+            .cluster()
+            .map(given -> given.port().orElse(kept.map(Place::port).orElse(given.portOrDefault())))
+            .orElseGet(() -> kept.orElseThrow().port());
+    return InetSocketAddress.createUnresolved(host, port);
   }
 }

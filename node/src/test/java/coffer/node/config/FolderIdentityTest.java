@@ -26,7 +26,7 @@ final class FolderIdentityTest {
 
     try (var folder = DataFolder.open(data, "zone1-az1")) {
       assertEquals(earlier, CheckedFile.load(file));
-      folder.closeToEarlierReleases();
+      folder.closeToEarlierReleases(() -> {});
     }
 
     assertEquals(current, CheckedFile.load(file));
