@@ -249,7 +249,7 @@ final class ReencryptorTest {
     var inline = "x".repeat(16_000);
     get(objects.put(put(OLD, "y".repeat(60_000))));
     for (int part = 0; part < 210; part++) {
-      get(objects.append(put(OLD, inline), 60_000L + part * inline.length()));
+      get(objects.append(put(OLD, inline), 60_000 + (long) part * inline.length()));
     }
     var content = content();
     var before = stored();
