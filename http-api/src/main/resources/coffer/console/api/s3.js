@@ -84,7 +84,7 @@ export function arnOf(bucket) {
 /** @typedef {{name: string, created: Date}} Bucket */
 
 /**
- * Lists the buckets of a kind, without those of a zone that does not respond.
+ * Lists the buckets of a kind.
  *
  * @param {'s3' | 's3express'} kind
  * @returns {Promise<Bucket[]>}
@@ -101,7 +101,6 @@ export async function listBuckets(kind) {
         kind === 's3'
           ? {'continuation-token': token, 'max-buckets': 1000}
           : {'continuation-token': token, 'max-directory-buckets': 1000},
-      headers: {'x-coffer-partial-listing': 'true'},
     });
     const root = parseXml(await response.text());
     for (const bucket of all(all(root, 'Buckets')[0], 'Bucket')) {
