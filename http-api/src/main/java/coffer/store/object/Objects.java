@@ -62,7 +62,7 @@ public interface Objects {
 
   /**
    * As {@link #put(Put)}, for a write whose client may be told its version ID before it ends. With
-   * such an ID, it fails with ConditionalRequestConflict if the key has got a newer version since.
+   * such an ID, it is stored behind the versions that the key has got since.
    *
    * @param promisedId is asked just before the commit for a result of {@link #newVersionId}
    */

@@ -10,6 +10,7 @@ import coffer.node.index.row.IndexView;
 import coffer.node.index.row.ObjectRow;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.node.index.row.VersionRow;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
@@ -115,11 +116,14 @@ final class ObjectDecisions {
           view, changes, bucket, fresh, imported.get(), condition.deletionDenial(), now);
     }
     var key = fresh.info().key();
-    var version = VersionDecisions.displace(view, changes, bucket, key, present, fresh.tail(), now);
     var promised = fresh.version();
-    if (promised.isPresent()) {
-      VersionDecisions.requireFit(view, bucket, key, present, promised.get());
+    if (promised.isPresent()
+        && VersionDecisions.isOvertaken(view, bucket, present, fresh, condition, now)) {
+      var noncurrent = LockDecisions.withDefault(bucket, fresh, now);
+      VersionDecisions.put(changes, bucket, key, VersionRow.of(noncurrent));
+      return noncurrent;
     }
+    var version = VersionDecisions.displace(view, changes, bucket, key, present, fresh.tail(), now);
     var placed =
         LockDecisions.withDefault(
             bucket, promised.or(() -> version).map(fresh::withVersion).orElse(fresh), now);

@@ -18,6 +18,7 @@ import coffer.store.object.Objects.Deletion;
 import coffer.store.object.TagSet;
 import coffer.store.object.WriteCondition;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,9 @@ import java.util.function.UnaryOperator;
  * own, so that plain reads and listings ignore them. Pure functions.
  */
 final class VersionDecisions {
+  /** Much less than the ten seconds for which a write has run before its id is promised. */
+  private static final Duration SKEW_MAX = Duration.ofSeconds(4);
+
   private VersionDecisions() {}
 
   /**
@@ -73,20 +77,38 @@ final class VersionDecisions {
     return Optional.of(next);
   }
 
-  /** Fails unless a version whose id the client already has can become the latest of its key. */
-  static void requireFit(
+  /**
+   * Whether a newer version has been written since this one's id was promised to its client. The
+   * two writes have overlapped, so either may count as the earlier one. That is certain only if the
+   * clock that made the id agrees with the leader's.
+   *
+   * @throws StoreException if the promise cannot be kept
+   */
+  static boolean isOvertaken(
       IndexView view,
       Bucket bucket,
-      String key,
       Optional<ObjectRow> present,
-      ObjectVersion promised) {
+      ObjectRow fresh,
+      WriteCondition condition,
+      Instant now) {
+    var key = fresh.info().key();
+    var promised = fresh.versionOrNull();
+    long latest = latestOrder(view, bucket, key, present);
+    boolean overtaken = promised.order() <= latest;
+    boolean conditional = condition.ifMatch().isPresent() || condition.ifNoneMatchAny();
+    boolean clocksAgree =
+        Duration.between(fresh.info().lastModified(), now).abs().compareTo(SKEW_MAX) <= 0
+            && latest <= ObjectVersion.next(now.plus(SKEW_MAX), 0, 0, false).order();
     if (!bucket.versioning().equals(Optional.of(Versioning.ENABLED))
-        || promised.order() <= latestOrder(view, bucket, key, present)) {
+        || (overtaken && (conditional || !clocksAgree))
+        || promised.order() == latest
+        || view.get(RowKeys.version(bucket.id(), key, promised.order())).isPresent()) {
       throw new StoreException(
           Failure.CONFLICT,
           "The key has got a newer version during this copy, or versioning was suspended. Repeat"
               + " the request.");
     }
+    return overtaken;
   }
 
   private static long latestOrder(

@@ -103,14 +103,28 @@ final class VersionDecisionsTest {
   }
 
   private Optional<String> putAs(Bucket bucket, String versionId, int write) {
+    return putAs(bucket, versionId, write, NOW.plusSeconds(60));
+  }
+
+  /** The gateway's clock says {@link #NOW}. */
+  private Optional<String> putAs(Bucket bucket, String versionId, int write, Instant atLeader) {
     var object = Samples.object("k", "e" + write, Samples.extent(1, write, 3, Samples.run(write)));
     var promised =
         new ObjectRecord(object.info().withVersionId(Optional.of(versionId)), object.extents());
-    return view.apply(ObjectDecisions.put(view, bucket, promised, ALWAYS, NOW.plusSeconds(60)));
+    return view.apply(ObjectDecisions.put(view, bucket, promised, ALWAYS, atLeader));
   }
 
   @Test
-  void promisedIdIsKeptOnlyAsTheLatestVersion() {
+  void overtakenCopyBecomesANoncurrentVersion() {
+    put(ENABLED, "k", 1);
+    var promised = ObjectVersion.next(NOW.minusSeconds(30), 0, 7, false).id();
+    assertEquals(Optional.of(promised), putAs(ENABLED, promised, 2, NOW));
+    assertEquals(Optional.of("e1"), etag("k"));
+    assertEquals(Optional.of("e2"), etag("k", Optional.of(promised)));
+  }
+
+  @Test
+  void withSkewedClocksAPromisedIdIsKeptOnlyAsTheLatestVersion() {
     put(ENABLED, "k", 1);
     var promised = ObjectVersion.next(NOW.plusSeconds(10), 0, 7, false).id();
     assertEquals(Optional.of(promised), putAs(ENABLED, promised, 2));
