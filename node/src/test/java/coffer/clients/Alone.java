@@ -7,7 +7,7 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * An integration test that runs after the others, which run two at a time, in one JVM with those of
+ * An integration test that runs after the others, which run side by side, in one JVM with those of
  * its kind: because it limits the time of an answer, or shares the {@link ZoneOfThree}.
  */
 @Tag("alone")

@@ -8,10 +8,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * An integration test that starts a cluster. Beside it runs another JVM with tests of one server
- * each, but never a second cluster: elections need most of two cores. It is a slow test.
+ * An integration test that starts a cluster. Beside it runs at most one test of a single server,
+ * and never a second cluster: elections need most of two cores. It is a slow test.
  */
-@ExtendWith(ClusterTurn.class)
+@ExtendWith(CpuShares.class)
 @Tag("slow")
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
