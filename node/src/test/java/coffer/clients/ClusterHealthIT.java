@@ -7,12 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.node.cluster.status.BlobCounts;
 import coffer.node.cluster.status.ClusterStatus;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.S3Exception;
@@ -25,20 +28,21 @@ final class ClusterHealthIT {
   private static final int SIZE = 2 << 20;
 
   @Test
-  void damageAndDeadNodesAreCountedOnce() throws Exception {
-    try (var cluster = StartedCluster.start(3, 1);
-        var s3 = cluster.s3(1, 1)) {
-      var pages = new HealthPages(cluster.url(1, 1));
-      cluster.awaitHealthy(1, 1);
+  void damageAndDeadNodesAreCountedOnce(@TempDir Path folder) throws Exception {
+    try (var nodes = new JoinedNodes(folder);
+        var s3 = nodes.first().s3()) {
+      var cluster = new ArrayList<>(List.of(nodes.first()));
+      cluster.addAll(nodes.join("zone2-az1", "zone3-az1"));
+      var pages = new HealthPages(nodes.first().endpoint());
+      JoinedNodes.await(nodes.first(), ClusterHealthIT::isWhole);
       fill(s3);
-      for (int zone = 1; zone <= 3; zone++) {
-        var data = cluster.data(zone, 1);
-        HealthPages.await(() -> BlobDamage.files(data).size(), files -> files == OBJECTS);
+      for (var node : cluster) {
+        HealthPages.await(() -> BlobDamage.files(node.data()).size(), files -> files == OBJECTS);
       }
       damageIsLostOrRepaired(cluster, s3, pages);
-      otherZonesAreChecked(cluster, s3);
+      otherZonesAreChecked(cluster, s3, pages);
 
-      cluster.kill(3, 1);
+      cluster.get(2).stop();
       var degraded = pages.await(status -> Long.valueOf(5).equals(status.blobs().degraded()));
       assertEquals(
           Map.of("ZONE_DOWN", 1L, "NODES_DOWN", 1L, "BLOBS_DEGRADED", 5L, "BLOBS_UNKNOWN", 1L),
@@ -48,7 +52,7 @@ final class ClusterHealthIT {
       assertEquals(5, degraded.nodes().getLast().missingRuns());
       HealthPages.await(pages::ready, status -> status == 200);
 
-      cluster.kill(2, 1);
+      cluster.get(1).stop();
       HealthPages.await(pages::ready, status -> status == 503);
       var alone =
           pages.await(
@@ -57,16 +61,22 @@ final class ClusterHealthIT {
                       && Long.valueOf(5).equals(status.blobs().degraded()));
       assertEquals(5, alone.underReplicated());
       assertEquals(Optional.of(10L), pages.metric("coffer_runs_missing"));
-      var checked = Coffer.run("status", "--check", "--url", cluster.url(1, 1).toString());
+      var checked = Coffer.run("status", "--check", "--url", nodes.first().endpoint().toString());
       assertTrue(checked.contains("coffer recover") && checked.endsWith("exit 1"), checked);
     }
   }
 
+  private static boolean isWhole(ClusterStatus status) {
+    return status.healthy()
+        && status.nodes().size() == 3
+        && status.groups().stream().anyMatch(group -> group.voters().size() == 3);
+  }
+
   /** The first blob is damaged alike everywhere; each copy of the second in another place. */
-  private static void damageIsLostOrRepaired(StartedCluster cluster, S3Client s3, HealthPages pages)
-      throws Exception {
+  private static void damageIsLostOrRepaired(
+      List<StartedServer> cluster, S3Client s3, HealthPages pages) throws Exception {
     for (int zone = 1; zone <= 3; zone++) {
-      var files = BlobDamage.files(cluster.data(zone, 1));
+      var files = BlobDamage.files(cluster.get(zone - 1).data());
       BlobDamage.flip(files.get(0), 5000);
       BlobDamage.flip(files.get(1), zone == 1 ? 5000 : SIZE - 5000);
     }
@@ -76,7 +86,7 @@ final class ClusterHealthIT {
               S3Exception.class, () -> s3.getObjectAsBytes(b -> b.bucket("kept").key("0")));
       assertTrue(error.awsErrorDetails().errorMessage().contains("is lost"), error.getMessage());
     }
-    var deep = Coffer.run("check", "--data", cluster.data(1, 1).toString(), "--deep");
+    var deep = Coffer.run("check", "--data", cluster.getFirst().data().toString(), "--deep");
     assertTrue(
         deep.contains("kept\t0\tnull\tlost\n") && deep.endsWith(" 1 unreadable\nexit 1"), deep);
     var wished = Map.of("BLOBS_LOST", 1L, "COPIES_DAMAGED", 3L);
@@ -90,23 +100,26 @@ final class ClusterHealthIT {
     pages.await(ClusterStatus::healthy);
   }
 
-  private static void otherZonesAreChecked(StartedCluster cluster, S3Client s3) throws Exception {
-    var before = BlobDamage.files(cluster.data(1, 1));
+  private static void otherZonesAreChecked(
+      List<StartedServer> cluster, S3Client s3, HealthPages pages) throws Exception {
+    var before = BlobDamage.files(cluster.getFirst().data());
     var bucket = DirectoryBuckets.create(s3, "near");
     s3.putObject(b -> b.bucket(bucket).key("k"), RequestBody.fromBytes(Bytes.of(1, SIZE)));
-    for (var file : BlobDamage.files(cluster.data(1, 1))) {
+    for (var file : BlobDamage.files(cluster.getFirst().data())) {
       if (!before.contains(file)) {
         Files.delete(file);
       }
     }
-    var listed = Coffer.run("check", "--data", cluster.data(2, 1).toString());
+    var listed = Coffer.run("check", "--data", cluster.get(1).data().toString());
     assertEquals(
         bucket + "\tk\tnull\tlost\ncoffer: 6 objects checked, 1 unreadable\nexit 1", listed);
-    cluster.await(
-        1, 1, status -> Long.valueOf(1).equals(status.blobs().lost()), Duration.ofMinutes(1));
+    HealthPages.await(
+        pages::status,
+        status -> Long.valueOf(1).equals(status.blobs().lost()),
+        Duration.ofMinutes(1));
     s3.deleteObject(b -> b.bucket(bucket).key("k"));
     s3.deleteBucket(b -> b.bucket(bucket));
-    cluster.awaitHealthy(1, 1);
+    JoinedNodes.await(cluster.getFirst(), ClusterStatus::healthy);
   }
 
   @Test

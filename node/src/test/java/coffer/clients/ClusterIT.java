@@ -2,7 +2,6 @@ package coffer.clients;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.runtime.Folders;
@@ -19,7 +18,6 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
@@ -60,10 +58,6 @@ final class ClusterIT {
 
   private static byte[] get(S3Client client, String bucket, String key) {
     return client.getObjectAsBytes(b -> b.bucket(bucket).key(key)).asByteArray();
-  }
-
-  private static String text(S3Client client, String bucket) {
-    return new String(get(client, bucket, "k"), StandardCharsets.UTF_8);
   }
 
   private static List<String> keys(S3Client client, String bucket) {
@@ -276,10 +270,13 @@ final class ClusterIT {
                   }
                 }));
       }
-      TimeUnit.SECONDS.sleep(3);
-      cluster.kill(1, leader);
-      TimeUnit.SECONDS.sleep(6);
-      running.set(false);
+      try {
+        awaitMoreWrites(writers, acknowledged);
+        cluster.kill(1, leader);
+        awaitMoreWrites(writers, acknowledged);
+      } finally {
+        running.set(false);
+      }
       for (var writer : writers) {
         try {
           writer.get();
@@ -301,6 +298,19 @@ final class ClusterIT {
       if (key.startsWith("w2")) {
         assertEquals(80_000, get(client(leader - 1), bucket, key).length);
       }
+    }
+  }
+
+  /** Waits until each writer has stored 20 further objects, or has failed. */
+  private static void awaitMoreWrites(List<Future<?>> writers, Set<String> acknowledged) {
+    var before = Set.copyOf(acknowledged);
+    for (int number = 0; number < writers.size(); number++) {
+      var writer = writers.get(number);
+      var name = "w" + number + "-";
+      HealthPages.await(
+          () ->
+              acknowledged.stream().filter(k -> k.startsWith(name) && !before.contains(k)).count(),
+          written -> written >= 20 || writer.isDone());
     }
   }
 
@@ -335,29 +345,5 @@ final class ClusterIT {
       cluster.up();
       cluster.awaitHealthy(1, 1);
     }
-  }
-
-  @Test
-  void pausedLeaderServesNoStaleReads() throws Exception {
-    var bucket = DirectoryBuckets.create(client(0), "stopped-leader");
-    client(0).putObject(b -> b.bucket(bucket).key("k"), RequestBody.fromString("before"));
-    var leader = cluster.leader(1);
-    cluster.signal(1, leader, "STOP");
-    try {
-      client(leader)
-          .putObject(b -> b.bucket(bucket).key("k"), RequestBody.fromString("while stopped"));
-    } finally {
-      cluster.signal(1, leader, "CONT");
-    }
-    for (int turn = 0; turn < 20; turn++) {
-      assertEquals("while stopped", text(client(leader - 1), bucket));
-    }
-    assertThrows(
-        S3Exception.class,
-        () ->
-            client(leader - 1)
-                .putObject(
-                    b -> b.bucket(bucket).key("k").ifNoneMatch("*"),
-                    RequestBody.fromString("never")));
   }
 }

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -45,7 +46,9 @@ final class HeldDownloadsIT {
     }
   }
 
+  /** In CI, the simulation deletes an object during a download in a cluster. */
   @Test
+  @EnabledIfSystemProperty(named = "coffer.long", matches = "true")
   void downloadsThroughAFollowerOutlastTheLeader() throws Exception {
     try (var cluster = new JoinedNodes(folder.resolve("first"), config())) {
       cluster.join(JoinedNodes.ZONE, JoinedNodes.ZONE);

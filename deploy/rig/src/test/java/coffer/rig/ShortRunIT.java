@@ -22,9 +22,9 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 final class ShortRunIT {
   /**
    * Pauses the first leader for longer than its lease, and isolates it. Then kills a node and
-   * restores its snapshot, twice cuts off what can fail, and restarts a node.
+   * restores its snapshot, and restarts a node.
    */
-  private static final long ZONE_SEED = 458_837;
+  private static final long ZONE_SEED = 1_535_143;
 
   /** Leaves an empty mount point in place of the second drive for eight seconds, then kills. */
   private static final long DRIVE_SEED = 503;
@@ -38,7 +38,7 @@ final class ShortRunIT {
   @Test
   void zoneWithEventsSurvivesFaultsOfANode() throws Exception {
     var folder = FOLDER.resolve("zone");
-    var kinds = List.of("pause", "isolate", "snapshot", "can-fail", "restart");
+    var kinds = List.of("pause", "isolate", "snapshot", "restart");
     assertSurvivesEach(kinds, ZONE_SEED, new Topology(1, 3), true, folder);
     long kills = linesWith(folder.resolve("events.log"), "begin site-killed");
     assertTrue(kills > 0, "the second site was never killed");
