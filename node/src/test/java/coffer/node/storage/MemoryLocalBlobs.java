@@ -46,6 +46,7 @@ public final class MemoryLocalBlobs implements LocalBlobs {
   /** One by default; siblings are not kept apart. */
   public volatile int drives = 1;
 
+  public volatile int drivesAbsent;
   public volatile boolean full;
   public volatile boolean writeFault;
   public volatile boolean fullAtEnd;
@@ -275,6 +276,11 @@ public final class MemoryLocalBlobs implements LocalBlobs {
   }
 
   @Override
+  public int drivesAbsent() {
+    return drivesAbsent;
+  }
+
+  @Override
   public Catalogue catalogue() {
     return new MemoryCatalogue(
         blobs.entrySet().stream()
@@ -295,7 +301,8 @@ public final class MemoryLocalBlobs implements LocalBlobs {
     return false;
   }
 
-  private Map<String, List<byte[]>> piecesOf(String blobId) {
+  /** Returns a view of the pieces of a blob. */
+  public Map<String, List<byte[]>> piecesOf(String blobId) {
     return blobs.subMap(blobId, blobId + Character.MAX_VALUE);
   }
 

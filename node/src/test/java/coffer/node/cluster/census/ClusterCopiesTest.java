@@ -10,11 +10,10 @@ import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.Layout;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.placement.SlotTable;
+import coffer.node.storage.MemoryCluster;
 import coffer.node.storage.quarantine.CountingBlobList;
 import coffer.node.storage.repair.LocalCopies;
-import coffer.node.storage.replica.MemoryCluster;
 import coffer.worker.Workers;
-import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +25,7 @@ import org.junit.jupiter.api.Test;
 final class ClusterCopiesTest {
   private static final String BLOB = "03" + "a".repeat(30);
 
-  private final MemoryCluster cluster = new MemoryCluster(1, 2, Clock.systemUTC());
+  private final MemoryCluster cluster = new MemoryCluster(1, 2);
   private final MemoryCluster.Node self = cluster.nodes.getFirst();
   private final MemoryCluster.Node other = cluster.nodes.getLast();
 

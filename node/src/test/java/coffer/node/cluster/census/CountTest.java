@@ -10,41 +10,47 @@ import coffer.node.index.row.RowKeys;
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.Partitions;
+import coffer.node.storage.MemoryCluster;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Counts of copies that are placed by hash. */
-final class CountTest extends CountedCluster {
+final class CountTest {
+
+  private final MemoryCluster cluster = new MemoryCluster(1, 5);
+  @AutoClose private Counting counting;
 
   @BeforeEach
-  void fill() {
+  void fill(@TempDir Path folder) {
+    counting = new Counting(cluster, folder);
     // Two partitions have several pages, and the others a blob or none.
-    var crowd = Stream.generate(() -> idBelow(2)).limit(1300);
-    var ids = Stream.concat(crowd, Stream.generate(this::id).limit(200)).toList();
-    add(ids, members);
-    ids.forEach(id -> targets(id).forEach(node -> at(node).held.add(id)));
+    var crowd = Stream.generate(() -> counting.idBelow(2)).limit(1300);
+    var ids = Stream.concat(crowd, Stream.generate(counting::id).limit(200)).toList();
+    counting.store(ids);
   }
 
   @Test
   void aHealthyClusterIsAskedForNoBlob() throws InterruptedException {
-    assertEquals(0, count().incomplete());
-    assertEquals(Set.of(), asked);
+    assertEquals(0, counting.count().incomplete());
+    assertEquals(Set.of(), counting.asked);
   }
 
   @Test
   @Timeout(60)
   void spoiledCountLeavesTheLast() throws InterruptedException {
-    var rotten = blobs.getFirst();
-    at(targets(rotten).getFirst()).damaged.add(rotten);
-    try (var taker = taker()) {
+    var rotten = counting.blobs.getFirst();
+    cluster.repair.recordDamage(counting.targets(rotten).getFirst(), rotten);
+    try (var taker = counting.taker()) {
 
       while (taker.latest().isEmpty()) {
         Thread.sleep(10);
@@ -52,9 +58,9 @@ final class CountTest extends CountedCluster {
       var first = taker.latest();
       assertEquals(1, first.orElseThrow().in(State.DEGRADED));
 
-      timeouts.set(Patience.whileWanted(() -> true).attempts());
+      counting.timeouts.set(Patience.whileWanted(() -> true).attempts());
       taker.hurry();
-      while (timeouts.get() > 0) {
+      while (counting.timeouts.get() > 0) {
         Thread.sleep(10);
       }
       for (int look = 0; look < 50; look++) {
@@ -66,95 +72,104 @@ final class CountTest extends CountedCluster {
 
   @Test
   void singleLossesAndDamageAreFoundWithoutTheirNeighbours() throws InterruptedException {
-    var lost = blobs.getFirst();
-    var rotten = blobs.get(1);
-    lose(lost);
-    at(targets(rotten).getFirst()).damaged.add(rotten);
-    var census = count();
+    var lost = counting.blobs.getFirst();
+    var rotten = counting.blobs.get(1);
+    counting.lose(lost);
+    cluster.repair.recordDamage(counting.targets(rotten).getFirst(), rotten);
+    var census = counting.count();
     assertEquals(List.of(1L, 1L), List.of(census.in(State.LOST), census.in(State.DEGRADED)));
-    assertEquals(Set.of(lost, rotten), asked);
+    assertEquals(Set.of(lost, rotten), counting.asked);
   }
 
   @Test
   void onlyThePartitionThatDiffersIsWalked() throws InterruptedException {
-    blobs.stream().filter(id -> Partitions.of(id) == 1).skip(500).forEach(this::lose);
-    assertTrue(count().in(State.LOST) > 100);
-    assertEquals(List.of(1), asked.stream().map(Partitions::of).distinct().toList());
+    counting.blobs.stream().filter(id -> Partitions.of(id) == 1).skip(500).forEach(counting::lose);
+    assertTrue(counting.count().in(State.LOST) > 100);
+    assertEquals(List.of(1), counting.asked.stream().map(Partitions::of).distinct().toList());
   }
 
   @Test
   void anOrphanDoesNotMakeUpForALoss() throws InterruptedException {
-    var lost = blobs.getLast();
+    var lost = counting.blobs.getLast();
     var orphan =
-        Stream.generate(this::id)
+        Stream.generate(counting::id)
             .filter(id -> Partitions.of(id) == Partitions.of(lost))
             .findFirst();
-    lose(lost);
-    nodes.values().forEach(node -> node.held.add(orphan.orElseThrow()));
-    assertEquals(1, count().in(State.LOST));
+    counting.lose(lost);
+    cluster.nodes.forEach(node -> counting.put(node, orphan.orElseThrow()));
+    assertEquals(1, counting.count().in(State.LOST));
   }
 
   @Test
   void theBlobsOfASilentNodeAreCountedFromTheList() throws InterruptedException {
-    var down = members.getLast();
-    silent.add(down.nodeId());
-    var moved = blobs.stream().filter(id -> targets(id).contains(down)).findFirst().orElseThrow();
-    nodes.values().forEach(node -> node.held.add(moved));
-    var census = count();
-    assertEquals(at(down).held.size() - 1, census.in(State.DEGRADED));
+    var down = cluster.nodes.getLast();
+    down.silent = true;
+    var moved =
+        counting.blobs.stream()
+            .filter(id -> counting.targets(id).contains(down))
+            .findFirst()
+            .orElseThrow();
+    cluster.nodes.forEach(node -> counting.put(node, moved));
+    var census = counting.count();
+    assertEquals(down.disk.blobs.size() - 1, census.in(State.DEGRADED));
     assertEquals(1, census.in(State.MISPLACED));
-    assertEquals(Set.of(moved), asked);
+    assertEquals(Set.of(moved), counting.asked);
   }
 
   @Test
   void aNodeOfAnEarlierReleaseIsAskedForEachBlob() throws InterruptedException {
-    var node = at(members.getLast());
-    older.add(node.self);
-    var all = Set.copyOf(node.held);
-    node.held.remove(all.iterator().next());
-    assertEquals(1, count().in(State.DEGRADED));
-    assertEquals(all, asked);
+    var node = cluster.nodes.getLast();
+    node.earlierRelease = true;
+    var all = Set.copyOf(node.disk.blobs.keySet());
+    node.disk.blobs.remove(all.iterator().next());
+    assertEquals(1, counting.count().in(State.DEGRADED));
+    assertEquals(all, counting.asked);
   }
 
   @Test
   void nodesThatAreBehindDoNotVouchForWhatTheyHaveNotSeen() throws InterruptedException {
     var unseen =
-        Stream.generate(this::id).filter(id -> !targets(id).contains(members.getFirst())).limit(1);
-    add(unseen.toList(), members.subList(0, 1));
-    assertEquals(1, count().in(State.LOST));
+        Stream.generate(counting::id)
+            .filter(id -> !counting.targets(id).contains(cluster.nodes.getFirst()))
+            .limit(1);
+    counting.add(unseen.toList(), cluster.nodes.subList(0, 1));
+    assertEquals(1, counting.count().in(State.LOST));
   }
 
   @Test
   void aNodeThatKnowsOtherMembersDoesNotVouch() throws InterruptedException {
-    var node = at(members.getLast());
+    var node = cluster.nodes.getLast();
     var known =
-        members.stream().map(one -> one == node.self ? one.in(Member.State.JOINING) : one).toList();
-    node.ownMap = Optional.of(ClusterMap.hashed(known));
-    long share = node.held.size();
-    node.held.clear();
-    assertEquals(share, count().in(State.DEGRADED));
+        cluster.members().stream()
+            .map(one -> one.equals(node.member) ? one.in(Member.State.JOINING) : one)
+            .toList();
+    cluster.stale.put(node, ClusterMap.hashed(known));
+    long share = node.disk.blobs.size();
+    node.disk.blobs.clear();
+    assertEquals(share, counting.count().in(State.DEGRADED));
   }
 
   @Test
   void garbageAndDiscardedExtentsAreNotLost() throws InterruptedException {
-    var garbage = blobs.removeLast();
-    var discarded = blobs.removeLast();
-    var changes = new RowChanges().delete(place(garbage)).delete(place(discarded));
-    apply(changes.put(RowKeys.garbageBlob(garbage), RowKeys.u64(1)), members);
-    lose(garbage);
-    lose(discarded);
-    assertEquals(0, count().incomplete());
+    var garbage = counting.blobs.removeLast();
+    var discarded = counting.blobs.removeLast();
+    var changes =
+        new RowChanges().delete(Counting.place(garbage)).delete(Counting.place(discarded));
+    counting.apply(changes.put(RowKeys.garbageBlob(garbage), RowKeys.u64(1)), cluster.nodes);
+    counting.lose(garbage);
+    counting.lose(discarded);
+    assertEquals(0, counting.count().incomplete());
   }
 
   @Test
   void rowsWithoutAListAreCountedAllTheSame() throws IOException, InterruptedException {
-    lose(blobs.getFirst());
-    for (var member : members.reversed().subList(3, 5)) {
+    counting.lose(counting.blobs.getFirst());
+    for (var member : cluster.nodes.reversed().subList(3, 5)) {
       var snapshot = new ByteArrayOutputStream();
-      at(member).rows.writeSnapshot(snapshot);
-      at(member).rows.installSnapshot(new ByteArrayInputStream(snapshot.toByteArray()));
-      assertEquals(1, count().in(State.LOST));
-      assertTrue(asked.containsAll(at(member).held));
+      counting.rows(member).writeSnapshot(snapshot);
+      counting.rows(member).installSnapshot(new ByteArrayInputStream(snapshot.toByteArray()));
+      assertEquals(1, counting.count().in(State.LOST));
+      assertTrue(counting.asked.containsAll(member.disk.blobs.keySet()));
     }
   }
 

@@ -1,14 +1,15 @@
 package coffer.node.storage.coded;
 
-import static coffer.node.storage.coded.CodedCluster.CHUNK;
-import static coffer.node.storage.coded.CodedCluster.REGION;
-import static coffer.node.storage.coded.CodedCluster.get;
-import static coffer.node.storage.coded.CodedCluster.refusal;
+import static coffer.node.storage.MemoryCluster.REGION;
+import static coffer.node.storage.coded.Transfers.CHUNK;
+import static coffer.node.storage.coded.Transfers.get;
+import static coffer.node.storage.coded.Transfers.refusal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.storage.BlobWriter;
+import coffer.node.storage.MemoryCluster;
 import coffer.store.Failure;
 import java.time.Duration;
 import java.util.OptionalLong;
@@ -23,26 +24,27 @@ final class BusyWritesTest {
   private static final long LENGTH = 12L * CHUNK + 1;
 
   /** With memory for one upload. */
-  private final CodedCluster cluster = new CodedCluster(3, 1, 3, 10L * CHUNK).coded("5+4");
+  private final MemoryCluster cluster = new MemoryCluster(3, 1, 3, 10L * CHUNK).coded("5+4");
 
-  private final CodedCluster.Node gateway = cluster.node(0);
+  private final MemoryCluster.Node gateway = cluster.node(0);
 
   private void assertCoded(CompletableFuture<String> upload) {
     assertEquals(9, cluster.shards(get(upload)));
-    get(cluster.download(cluster.node(1), get(upload), LENGTH));
+    get(cluster.transfers.download(cluster.node(1), get(upload), LENGTH));
   }
 
   @Test
   void uploadsWaitForTheCoder() {
     cluster.node(1).hangs = _ -> true;
     cluster.node(2).hangs = _ -> true;
-    var uploads = Stream.generate(() -> cluster.upload(gateway, LENGTH)).limit(3).toList();
-    cluster.look(20);
-    assertEquals(6, cluster.paths.size(), "the first stripe of the first upload");
+    var uploads =
+        Stream.generate(() -> cluster.transfers.upload(gateway, LENGTH)).limit(3).toList();
+    cluster.transfers.look(20);
+    assertEquals(6, cluster.network.paths.size(), "the first stripe of the first upload");
     cluster.node(1).resume();
     cluster.node(2).resume();
     uploads.forEach(this::assertCoded);
-    cluster.assertIdle();
+    cluster.transfers.assertIdle();
   }
 
   @ParameterizedTest
@@ -50,64 +52,67 @@ final class BusyWritesTest {
   void stalledClientYieldsTheCoderAndIsStillCoded(boolean known, int sent) {
     var stalled =
         gateway.blobs.begin(REGION, known ? OptionalLong.of(LENGTH) : OptionalLong.empty());
-    get(cluster.append(stalled, 0, sent, LENGTH));
-    var other = cluster.upload(gateway, LENGTH);
-    cluster.look(StripeIntake.IDLE_LOOKS_MAX - 1);
+    get(cluster.transfers.append(stalled, 0, sent, LENGTH));
+    var other = cluster.transfers.upload(gateway, LENGTH);
+    cluster.transfers.look(StripeIntake.IDLE_LOOKS_MAX - 1);
     assertFalse(other.isDone());
-    cluster.look(1);
+    cluster.transfers.look(1);
     assertCoded(other);
-    assertEquals(0, cluster.resources.writing().reserved());
-    assertCoded(cluster.upload(stalled, sent, LENGTH));
-    cluster.assertIdle();
+    assertEquals(0, cluster.transfers.resources.writing().reserved());
+    assertCoded(cluster.transfers.upload(stalled, sent, LENGTH));
+    cluster.transfers.assertIdle();
   }
 
   @Test
   void tricklingClientDelaysOthersByOneLook() {
     var slow = gateway.blobs.begin(REGION, OptionalLong.of(LENGTH));
-    get(cluster.append(slow, 0, LENGTH));
-    cluster.look(StripeIntake.IDLE_LOOKS_MAX);
+    get(cluster.transfers.append(slow, 0, LENGTH));
+    cluster.transfers.look(StripeIntake.IDLE_LOOKS_MAX);
     for (int chunk = 1; chunk < 12; chunk++) {
-      var other = cluster.upload(gateway, 3L * CHUNK);
-      cluster.look(1);
+      var other = cluster.transfers.upload(gateway, 3L * CHUNK);
+      cluster.transfers.look(1);
       get(other);
-      get(cluster.append(slow, chunk, LENGTH));
+      get(cluster.transfers.append(slow, chunk, LENGTH));
     }
-    assertCoded(cluster.upload(slow, 12, LENGTH));
-    cluster.assertIdle();
+    assertCoded(cluster.transfers.upload(slow, 12, LENGTH));
+    cluster.transfers.assertIdle();
   }
 
   @Test
   void spooledChunksOutliveANode() {
     var slow = gateway.blobs.begin(REGION, OptionalLong.of(LENGTH));
-    get(cluster.append(slow, 0, 7, LENGTH));
-    var _ = cluster.upload(gateway, LENGTH);
-    cluster.look(StripeIntake.IDLE_LOOKS_MAX);
+    get(cluster.transfers.append(slow, 0, 7, LENGTH));
+    var _ = cluster.transfers.upload(gateway, LENGTH);
+    cluster.transfers.look(StripeIntake.IDLE_LOOKS_MAX);
     cluster.node(2).down = true;
-    get(cluster.download(gateway, get(cluster.upload(slow, 7, LENGTH)), LENGTH));
-    cluster.assertIdle();
+    get(
+        cluster.transfers.download(
+            gateway, get(cluster.transfers.upload(slow, 7, LENGTH)), LENGTH));
+    cluster.transfers.assertIdle();
   }
 
   @Test
   void abandonedUploadsLeaveTheQueueAndDeleteTheirSpools() {
     var writers =
         Stream.generate(() -> gateway.blobs.begin(REGION, OptionalLong.empty())).limit(3).toList();
-    var appends = writers.stream().map(writer -> cluster.append(writer, 0, LENGTH)).toList();
-    cluster.look(StripeIntake.IDLE_LOOKS_MAX);
+    var appends =
+        writers.stream().map(writer -> cluster.transfers.append(writer, 0, LENGTH)).toList();
+    cluster.transfers.look(StripeIntake.IDLE_LOOKS_MAX);
     writers.reversed().forEach(BlobWriter::abandon);
     assertEquals(Failure.UNAVAILABLE, refusal(appends.getLast()).failure());
-    assertFalse(cluster.resources.writing().isContended());
-    cluster.assertIdle();
+    assertFalse(cluster.transfers.resources.writing().isContended());
+    cluster.transfers.assertIdle();
   }
 
   @Test
   void fullQueueOfAHolderIsBackPressure() {
     cluster.node(1).busy = path -> path.matches("write/.*/1");
-    var upload = cluster.upload(gateway, LENGTH);
-    cluster.look(80);
+    var upload = cluster.transfers.upload(gateway, LENGTH);
+    cluster.transfers.look(80);
     assertFalse(upload.isDone());
-    assertTrue(cluster.calls("write/") < 80, "the pauses grow");
+    assertTrue(cluster.network.calls("write/") < 80, "the pauses grow");
     cluster.node(1).busy = _ -> false;
-    cluster.look(9);
+    cluster.transfers.look(9);
     assertCoded(upload);
   }
 
@@ -118,8 +123,8 @@ final class BusyWritesTest {
     cluster.node(2).hangs = _ -> true;
     var uploads =
         Stream.generate(
-                () -> gateway.blobs.beginUncoded(CodedCluster.REGION, OptionalLong.of(CHUNK)))
-            .map(writer -> cluster.upload(writer, CHUNK))
+                () -> gateway.blobs.beginUncoded(MemoryCluster.REGION, OptionalLong.of(CHUNK)))
+            .map(writer -> cluster.transfers.upload(writer, CHUNK))
             .limit(66)
             .toList();
     cluster.node(1).resume();
@@ -131,7 +136,7 @@ final class BusyWritesTest {
   void neededNodeIsAwaitedWhileItAnswersOtherCalls() {
     cluster.node(2).down = true;
     cluster.node(1).hangs = _ -> true;
-    var upload = cluster.upload(gateway, 100);
+    var upload = cluster.transfers.upload(gateway, 100);
     cluster.pass(Duration.ofSeconds(15));
     assertFalse(upload.isDone());
     cluster.node(1).silent = true;
@@ -144,12 +149,12 @@ final class BusyWritesTest {
     for (int round = 0; round < 4; round++) {
       cluster.node(1).hangs = _ -> true;
       cluster.node(2).hangs = _ -> true;
-      var _ = cluster.upload(gateway, 3L * CHUNK);
+      var _ = cluster.transfers.upload(gateway, 3L * CHUNK);
       cluster.pass(Duration.ofSeconds(2));
-      cluster.nodes.forEach(CodedCluster.Node::resume);
+      cluster.nodes.forEach(MemoryCluster.Node::resume);
     }
     cluster.node(2).hangs = path -> path.contains("050408/");
-    var upload = cluster.upload(gateway, 3L * CHUNK);
+    var upload = cluster.transfers.upload(gateway, 3L * CHUNK);
     cluster.pass(Duration.ofSeconds(5));
     assertFalse(upload.isDone());
     cluster.node(2).resume();

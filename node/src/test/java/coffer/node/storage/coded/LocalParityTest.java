@@ -1,10 +1,11 @@
 package coffer.node.storage.coded;
 
-import static coffer.node.storage.coded.CodedCluster.CHUNK;
-import static coffer.node.storage.coded.CodedCluster.REGION;
-import static coffer.node.storage.coded.CodedCluster.get;
+import static coffer.node.storage.MemoryCluster.REGION;
+import static coffer.node.storage.coded.Transfers.CHUNK;
+import static coffer.node.storage.coded.Transfers.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import coffer.node.storage.MemoryCluster;
 import coffer.node.storage.StoredRange;
 import java.util.List;
 import java.util.Objects;
@@ -19,19 +20,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class LocalParityTest {
   private static final long LENGTH = 13L * CHUNK + 77;
 
-  private final CodedCluster cluster = new CodedCluster(3, 1, 3).coded("5+4");
-  private final CodedCluster.Node gateway = cluster.node(2);
-  private final String blob = cluster.write(LENGTH);
+  private final MemoryCluster cluster = new MemoryCluster(3, 1, 3).coded("5+4");
+  private final MemoryCluster.Node gateway = cluster.node(2);
+  private final String blob = cluster.transfers.write(LENGTH);
 
   @AfterEach
   void memoryIsFree() {
-    cluster.assertIdle();
+    cluster.transfers.assertIdle();
   }
 
   private long fetches(long from, long to) {
-    cluster.paths.clear();
-    get(cluster.download(gateway.blobs.open(REGION, blob, LENGTH), new StoredRange(from, to)));
-    return cluster.calls("read/");
+    cluster.network.paths.clear();
+    get(
+        cluster.transfers.download(
+            gateway.blobs.open(REGION, blob, LENGTH), new StoredRange(from, to)));
+    return cluster.network.calls("read/");
   }
 
   private List<String> suspected() {
@@ -47,23 +50,23 @@ final class LocalParityTest {
 
   @Test
   void needsAFastDecoder() {
-    cluster.decodesFast = false;
+    cluster.transfers.decodesFast = false;
     assertEquals(3 * 4, fetches(0, LENGTH));
   }
 
   @Test
   void leavesMemoryToDecodingsThatAreNeeded() {
-    get(cluster.resources.decoding().reserve(128L * CHUNK));
+    get(cluster.transfers.resources.decoding().reserve(128L * CHUNK));
     assertEquals(3 * 4, fetches(0, LENGTH));
-    cluster.resources.decoding().release(128L * CHUNK);
+    cluster.transfers.resources.decoding().release(128L * CHUNK);
   }
 
   @ParameterizedTest
   @CsvSource({"128, 2", "192, 4"})
   void goesOnWhenReadingAheadHasFilledItsHalfOfTheMemory(long chunks, int fetchesPerStripe) {
-    get(cluster.resources.ahead().reserve(chunks * CHUNK));
+    get(cluster.transfers.resources.ahead().reserve(chunks * CHUNK));
     assertEquals(3L * fetchesPerStripe, fetches(0, LENGTH));
-    cluster.resources.ahead().release(chunks * CHUNK);
+    cluster.transfers.resources.ahead().release(chunks * CHUNK);
   }
 
   @Test
@@ -78,7 +81,7 @@ final class LocalParityTest {
     for (int round = 0; round < 40; round++) {
       long from = random.nextLong(LENGTH);
       fetches(from, 1 + random.nextLong(from, LENGTH));
-      assertEquals(cluster.paths.stream().distinct().toList(), cluster.paths);
+      assertEquals(cluster.network.paths.stream().distinct().toList(), cluster.network.paths);
     }
   }
 

@@ -1,9 +1,9 @@
 package coffer.node.storage.coded;
 
-import static coffer.node.storage.coded.CodedCluster.CHUNK;
-import static coffer.node.storage.coded.CodedCluster.REGION;
-import static coffer.node.storage.coded.CodedCluster.get;
-import static coffer.node.storage.coded.CodedCluster.refusal;
+import static coffer.node.storage.MemoryCluster.REGION;
+import static coffer.node.storage.coded.Transfers.CHUNK;
+import static coffer.node.storage.coded.Transfers.get;
+import static coffer.node.storage.coded.Transfers.refusal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.kms.envelope.Segments;
 import coffer.node.peer.placement.Code;
 import coffer.node.peer.placement.Layout;
+import coffer.node.storage.MemoryCluster;
 import coffer.node.storage.StorageFailures;
 import coffer.node.storage.StoredRange;
 import coffer.store.Failure;
@@ -34,18 +35,18 @@ final class PieceReaderTest {
   private static final long LENGTH = 12L * CHUNK + 77;
 
   /** Nine nodes with a shard each, and a gateway without any, so that every read is a call. */
-  private final CodedCluster cluster = new CodedCluster(1, 10, 1).coded("5+4");
+  private final MemoryCluster cluster = new MemoryCluster(1, 10, 1).coded("5+4");
 
-  private final CodedCluster.Node gateway = cluster.node(9);
+  private final MemoryCluster.Node gateway = cluster.node(9);
 
   private String written(long length) {
-    var blob = get(cluster.upload(gateway, length));
-    cluster.paths.clear();
+    var blob = get(cluster.transfers.upload(gateway, length));
+    cluster.network.paths.clear();
     return blob;
   }
 
   private CompletableFuture<Void> download(String blob) {
-    return cluster.download(gateway, blob, LENGTH);
+    return cluster.transfers.download(gateway, blob, LENGTH);
   }
 
   private void remove(String piece) {
@@ -53,7 +54,7 @@ final class PieceReaderTest {
   }
 
   /** Changes a byte of a cell; the disk's checksums notice it unless they are forged too. */
-  private void damage(CodedCluster.Node node, String piece, int cell, boolean forged) {
+  private void damage(MemoryCluster.Node node, String piece, int cell, boolean forged) {
     Objects.requireNonNull(node.disk.blobs.get(piece)).get(cell)[9] ^= 1;
     if (!forged) {
       node.disk.damaged.add(piece);
@@ -67,21 +68,22 @@ final class PieceReaderTest {
   @Test
   void soundBlobIsReadWithoutLookupsAndEachCellOnce() {
     get(download(written(LENGTH)));
-    assertEquals(3 * 5, cluster.paths.size());
+    assertEquals(3 * 5, cluster.network.paths.size());
     assertEquals(
-        3 * 5, cluster.paths.stream().filter(path -> path.startsWith("read")).distinct().count());
-    cluster.assertIdle();
+        3 * 5,
+        cluster.network.paths.stream().filter(path -> path.startsWith("read")).distinct().count());
+    cluster.transfers.assertIdle();
   }
 
   @Test
   void shortRangeReadsOneCell() {
     var blob = written(LENGTH);
     for (long from : List.of(0L, 7L * CHUNK + 5, 10L * CHUNK, 11L * CHUNK + 1, LENGTH - 10)) {
-      cluster.paths.clear();
+      cluster.network.paths.clear();
       get(
-          cluster.download(
+          cluster.transfers.download(
               gateway.blobs.open(REGION, blob, LENGTH), new StoredRange(from, from + 10)));
-      assertEquals(1, cluster.paths.size(), "from " + from);
+      assertEquals(1, cluster.network.paths.size(), "from " + from);
     }
   }
 
@@ -93,26 +95,26 @@ final class PieceReaderTest {
     for (int round = 0; round < 40; round++) {
       long from = random.nextLong(LENGTH);
       var range = new StoredRange(from, Math.min(LENGTH, from + 1 + random.nextLong(4L * CHUNK)));
-      get(cluster.download(gateway.blobs.open(REGION, blob, LENGTH), range));
+      get(cluster.transfers.download(gateway.blobs.open(REGION, blob, LENGTH), range));
     }
-    cluster.assertIdle();
+    cluster.transfers.assertIdle();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"2+1", "2+2", "3+2", "4+2", "5+4", "8+3"})
   void everyPatternOfUpToMLostShardsIsReadAndNoOther(String text) {
     var code = Code.parse(text);
-    var lone = new CodedCluster(1, 1, code.width()).coded(text);
+    var lone = new MemoryCluster(1, 1, code.width()).coded(text);
     var node = lone.node(0);
     long length = (long) code.data() * Segments.STORED_BYTES - 3;
-    var blob = get(lone.upload(node.blobs.begin(REGION, OptionalLong.empty()), length));
+    var blob = get(lone.transfers.upload(node.blobs.begin(REGION, OptionalLong.empty()), length));
     var all = Map.copyOf(node.disk.blobs);
     for (int lost = 0; lost < 1 << code.width(); lost++) {
       if (Integer.bitCount(lost) <= code.parity() + 1) {
         node.disk.blobs.putAll(all);
         BitSet.valueOf(new long[] {lost}).stream()
             .forEach(shard -> node.disk.blobs.remove(lone.shard(blob, shard)));
-        var download = lone.download(node, blob, length);
+        var download = lone.transfers.download(node, blob, length);
         if (Integer.bitCount(lost) <= code.parity()) {
           get(download);
         } else {
@@ -120,7 +122,7 @@ final class PieceReaderTest {
         }
       }
     }
-    lone.assertIdle();
+    lone.transfers.assertIdle();
   }
 
   @Test
@@ -128,10 +130,10 @@ final class PieceReaderTest {
     var blob = written(LENGTH);
     List.of(0, 2, 4).forEach(node -> cluster.node(node).down = true);
     var reader = gateway.blobs.open(REGION, blob, LENGTH);
-    get(cluster.download(reader, new StoredRange(0, 10)));
-    cluster.paths.clear();
-    get(cluster.download(reader, new StoredRange(0, LENGTH)));
-    assertEquals(3 * 5, cluster.paths.size(), cluster.paths.toString());
+    get(cluster.transfers.download(reader, new StoredRange(0, 10)));
+    cluster.network.paths.clear();
+    get(cluster.transfers.download(reader, new StoredRange(0, LENGTH)));
+    assertEquals(3 * 5, cluster.network.paths.size(), cluster.network.paths.toString());
     assertEquals(1 + 3, gateway.blobs.counts().decodings());
     assertEquals(List.of(), suspected(), "a node that is away has lost nothing");
   }
@@ -171,7 +173,7 @@ final class PieceReaderTest {
     for (int shard = 0; shard < 5; shard++) {
       damage(cluster.node(shard), cluster.shard(blob, shard), shard, true);
     }
-    get(cluster.download(gateway, blob, length));
+    get(cluster.transfers.download(gateway, blob, length));
     assertEquals(5, suspected().size());
   }
 
@@ -227,7 +229,7 @@ final class PieceReaderTest {
 
     cluster.node(8).refuses = path -> false;
     assertTrue(StorageFailures.isLost(refusal(download(blob))));
-    cluster.assertIdle();
+    cluster.transfers.assertIdle();
   }
 
   @Test
@@ -250,21 +252,21 @@ final class PieceReaderTest {
     get(download);
     cluster.node(1).resume();
     assertEquals(List.of(), suspected());
-    cluster.assertIdle();
+    cluster.transfers.assertIdle();
   }
 
   @Test
   void shardThatBeatsTheSecondReadIsUsedAgain() {
     var reader = gateway.blobs.open(REGION, written(LENGTH), LENGTH);
     cluster.nodes.forEach(node -> node.hangs = _ -> true);
-    var start = cluster.download(reader, new StoredRange(0, 10));
+    var start = cluster.transfers.download(reader, new StoredRange(0, 10));
     cluster.pass(ReadTimes.SLOW_MIN);
-    assertEquals(1 + 5, cluster.calls("read/"));
-    cluster.nodes.forEach(CodedCluster.Node::resume);
+    assertEquals(1 + 5, cluster.network.calls("read/"));
+    cluster.nodes.forEach(MemoryCluster.Node::resume);
     get(start);
-    get(cluster.download(reader, new StoredRange(0, LENGTH)));
+    get(cluster.transfers.download(reader, new StoredRange(0, LENGTH)));
     assertEquals(0, gateway.blobs.counts().decodings());
-    cluster.assertIdle();
+    cluster.transfers.assertIdle();
   }
 
   @Test
@@ -286,7 +288,7 @@ final class PieceReaderTest {
     var blob = written(LENGTH);
     cluster.layout = coded;
     get(download(blob));
-    assertEquals(1 + 13, cluster.calls("read"));
+    assertEquals(1 + 13, cluster.network.calls("read"));
     assertEquals(List.of(), suspected());
   }
 
@@ -306,30 +308,30 @@ final class PieceReaderTest {
     cluster.layout = coded.map(layout -> new Layout(1, layout.copies(), Optional.empty()));
     var blob = written(LENGTH);
     var reader = gateway.blobs.open(REGION, blob, LENGTH);
-    get(cluster.download(reader, new StoredRange(0, 3L * CHUNK)));
+    get(cluster.transfers.download(reader, new StoredRange(0, 3L * CHUNK)));
     cluster.coded("4+2", 3);
-    get(cluster.upload(gateway.blobs.restore(REGION, blob, LENGTH), LENGTH));
+    get(cluster.transfers.upload(gateway.blobs.restore(REGION, blob, LENGTH), LENGTH));
     cluster.nodes.forEach(node -> node.disk.blobs.remove(blob));
-    get(cluster.download(reader, new StoredRange(3L * CHUNK, LENGTH)));
+    get(cluster.transfers.download(reader, new StoredRange(3L * CHUNK, LENGTH)));
   }
 
   @Test
   void onlyCopyIsFoundWheneverItMoves() {
     for (int calls = 0; calls < 20; calls++) {
-      var nodes = new CodedCluster(1, 7, 1).coded("4+2");
-      var blob = nodes.write(100);
+      var nodes = new MemoryCluster(1, 7, 1).coded("4+2");
+      var blob = nodes.transfers.write(100);
       var chunks = Objects.requireNonNull(nodes.node(0).disk.blobs.get(blob));
       nodes.nodes.forEach(node -> node.disk.blobs.clear());
       nodes.node(5).disk.blobs.put(blob, chunks);
       var left = new AtomicInteger(calls);
-      nodes.beforeCall =
+      nodes.network.beforeCall =
           (node, path) -> {
             if (left.getAndDecrement() == 0) {
               nodes.node(3).disk.blobs.put(blob, chunks);
               nodes.node(5).disk.blobs.clear();
             }
           };
-      get(nodes.download(nodes.node(6), blob, 100));
+      get(nodes.transfers.download(nodes.node(6), blob, 100));
     }
   }
 
@@ -338,29 +340,31 @@ final class PieceReaderTest {
     var blob = written(100);
     cluster.node(0).disk.blobs.clear();
     damage(cluster.node(1), blob, 0, true);
-    get(cluster.download(gateway, blob, 100));
+    get(cluster.transfers.download(gateway, blob, 100));
     assertEquals(List.of(blob), cluster.node(0).suspected);
     assertEquals(List.of(blob), cluster.node(1).suspected);
-    assertEquals(0, cluster.calls("pieces"));
+    assertEquals(0, cluster.network.calls("pieces"));
     var good = "?from=" + cluster.node(2).member.nodeId();
-    assertEquals(2, cluster.paths.stream().filter(path -> path.endsWith(good)).count());
+    assertEquals(2, cluster.network.paths.stream().filter(path -> path.endsWith(good)).count());
     damage(cluster.node(2), blob, 0, true);
-    assertTrue(StorageFailures.isLost(refusal(cluster.download(gateway, blob, 100))));
+    assertTrue(StorageFailures.isLost(refusal(cluster.transfers.download(gateway, blob, 100))));
   }
 
   @Test
   void downloadsTakeTurnsWhenMemoryIsShort() {
-    var nodes = new CodedCluster(1, 7, 1, CHUNK).coded("4+2");
-    var blob = nodes.write(LENGTH);
+    var nodes = new MemoryCluster(1, 7, 1, CHUNK).coded("4+2");
+    var blob = nodes.transfers.write(LENGTH);
     nodes.node(0).disk.blobs.clear();
     nodes.node(4).hangs = path -> path.startsWith("read");
-    nodes.paths.clear();
+    nodes.network.paths.clear();
     var downloads =
-        Stream.generate(() -> nodes.download(nodes.node(6), blob, LENGTH)).limit(3).toList();
-    assertEquals(1, nodes.calls("read/" + nodes.shard(blob, 4)), "one decoding at a time");
+        Stream.generate(() -> nodes.transfers.download(nodes.node(6), blob, LENGTH))
+            .limit(3)
+            .toList();
+    assertEquals(1, nodes.network.calls("read/" + nodes.shard(blob, 4)), "one decoding at a time");
     nodes.node(4).resume();
-    downloads.forEach(CodedCluster::get);
-    nodes.assertIdle();
+    downloads.forEach(Transfers::get);
+    nodes.transfers.assertIdle();
   }
 
   @Test
@@ -369,9 +373,9 @@ final class PieceReaderTest {
     var reader = gateway.blobs.open(REGION, blob, LENGTH);
     var rest = new StoredRange(10L * CHUNK, LENGTH);
     get(reader.read(10, rest));
-    assertEquals(2L * CHUNK, cluster.resources.ahead().reserved());
+    assertEquals(2L * CHUNK, cluster.transfers.resources.ahead().reserved());
     cluster.pass(PieceReader.AHEAD_MAX);
-    cluster.assertIdle();
-    get(cluster.download(reader, rest.within(11, 12)));
+    cluster.transfers.assertIdle();
+    get(cluster.transfers.download(reader, rest.within(11, 12)));
   }
 }

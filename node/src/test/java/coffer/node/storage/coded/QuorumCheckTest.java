@@ -8,12 +8,11 @@ import coffer.node.peer.Member;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.Scope;
 import coffer.node.storage.Invariant;
+import coffer.node.storage.MemoryCluster;
 import coffer.node.storage.Violations;
-import coffer.node.storage.replica.MemoryCluster;
 import coffer.node.storage.replica.MinRedundancy;
 import coffer.node.storage.replica.PieceWriters;
 import coffer.node.storage.replica.QuorumWriter.Flushed;
-import java.time.Clock;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -70,7 +69,7 @@ final class QuorumCheckTest {
 
   @Test
   void refusedUploadFailsAndLeavesNoPiece() {
-    var node = new MemoryCluster(1, 1, Clock.systemUTC()).nodes.getFirst();
+    var node = new MemoryCluster(1, 1).nodes.getFirst();
     var length = OptionalLong.of(1);
     var resources = CodingResources.ofProcess();
     var oneCopy =

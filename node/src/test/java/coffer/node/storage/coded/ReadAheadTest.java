@@ -1,12 +1,13 @@
 package coffer.node.storage.coded;
 
-import static coffer.node.storage.coded.CodedCluster.CHUNK;
-import static coffer.node.storage.coded.CodedCluster.REGION;
-import static coffer.node.storage.coded.CodedCluster.get;
+import static coffer.node.storage.MemoryCluster.REGION;
+import static coffer.node.storage.coded.Transfers.CHUNK;
+import static coffer.node.storage.coded.Transfers.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.storage.BlobReader;
+import coffer.node.storage.MemoryCluster;
 import coffer.node.storage.StoredRange;
 import org.junit.jupiter.api.Test;
 
@@ -16,8 +17,8 @@ final class ReadAheadTest {
   private static final int CELLS = 16;
   private static final long MEMORY = 32L * CHUNK;
 
-  private final CodedCluster cluster = new CodedCluster(1, 7, 1, MEMORY).coded("4+2");
-  private final String blob = cluster.write(ALL.to());
+  private final MemoryCluster cluster = new MemoryCluster(1, 7, 1, MEMORY).coded("4+2");
+  private final String blob = cluster.transfers.write(ALL.to());
 
   private BlobReader open() {
     cluster.nodes.forEach(node -> node.hangs = _ -> true);
@@ -25,28 +26,28 @@ final class ReadAheadTest {
   }
 
   private void answer() {
-    cluster.nodes.forEach(CodedCluster.Node::resume);
+    cluster.nodes.forEach(MemoryCluster.Node::resume);
   }
 
   @Test
   void shardsAreAskedTogetherAndEachCellOnce() {
-    var download = cluster.download(open(), ALL);
-    assertEquals(1 + PieceReader.WINDOW, cluster.calls("read/"));
+    var download = cluster.transfers.download(open(), ALL);
+    assertEquals(1 + PieceReader.WINDOW, cluster.network.calls("read/"));
     answer();
     get(download);
-    assertEquals(CELLS, cluster.calls("read/"));
-    cluster.assertIdle();
+    assertEquals(CELLS, cluster.network.calls("read/"));
+    cluster.transfers.assertIdle();
   }
 
   @Test
   void announcedPartBeginsWithoutWaiting() {
     var reader = open();
     reader.expect(ALL);
-    assertEquals(4, cluster.calls("read/"));
+    assertEquals(4, cluster.network.calls("read/"));
     answer();
-    get(cluster.download(reader, ALL));
-    assertEquals(CELLS, cluster.calls("read/"));
-    cluster.assertIdle();
+    get(cluster.transfers.download(reader, ALL));
+    assertEquals(CELLS, cluster.network.calls("read/"));
+    cluster.transfers.assertIdle();
   }
 
   @Test
@@ -54,7 +55,7 @@ final class ReadAheadTest {
     var reader = open();
     cluster.pass(PieceReader.CHUNK_TIME_MAX);
     var _ = reader.read(0, ALL);
-    assertEquals(1, cluster.calls("read/"));
+    assertEquals(1, cluster.network.calls("read/"));
   }
 
   @Test
@@ -62,17 +63,17 @@ final class ReadAheadTest {
     for (int download = 0; download < 10; download++) {
       var _ = open().read(0, ALL);
     }
-    assertEquals(MEMORY / 2, cluster.resources.ahead().reserved());
+    assertEquals(MEMORY / 2, cluster.transfers.resources.ahead().reserved());
     answer();
     cluster.pass(PieceReader.AHEAD_MAX);
-    cluster.assertIdle();
+    cluster.transfers.assertIdle();
   }
 
   @Test
   void wrongCellThatWasReadAheadIsDecodedAndReported() {
     var shard = cluster.shard(blob, 2);
     cluster.holder(shard).disk.blobs.get(shard).getFirst()[5] ^= 1;
-    var download = cluster.download(open(), ALL);
+    var download = cluster.transfers.download(open(), ALL);
     answer();
     get(download);
     assertTrue(cluster.holder(shard).suspected.contains(shard));

@@ -1,14 +1,15 @@
 package coffer.node.storage.coded;
 
-import static coffer.node.storage.coded.CodedCluster.CHUNK;
-import static coffer.node.storage.coded.CodedCluster.REGION;
-import static coffer.node.storage.coded.CodedCluster.get;
-import static coffer.node.storage.coded.CodedCluster.refusal;
+import static coffer.node.storage.MemoryCluster.REGION;
+import static coffer.node.storage.coded.Transfers.CHUNK;
+import static coffer.node.storage.coded.Transfers.get;
+import static coffer.node.storage.coded.Transfers.refusal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import coffer.node.peer.placement.PlacedBlob;
 import coffer.node.storage.BlobWriter;
+import coffer.node.storage.MemoryCluster;
 import coffer.store.Failure;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,24 +26,24 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class RestartingBlobTest {
   private static final long LENGTH = 17L * CHUNK + 1;
 
-  private final CodedCluster cluster = new CodedCluster(3, 1, 3).coded("5+4");
-  private final CodedCluster.Node gateway = cluster.node(0);
+  private final MemoryCluster cluster = new MemoryCluster(3, 1, 3).coded("5+4");
+  private final MemoryCluster.Node gateway = cluster.node(0);
 
   /** An upload in its third stripe. */
   private BlobWriter underWay() {
     var writer = gateway.blobs.begin(REGION, OptionalLong.of(LENGTH));
-    get(cluster.append(writer, 0, 12, LENGTH));
+    get(cluster.transfers.append(writer, 0, 12, LENGTH));
     return writer;
   }
 
   /** The blob is on two nodes, each of which has all of it, and nothing else is left there. */
-  private static void assertOnlyCopies(CodedCluster nodes, String blob, long length) {
-    nodes.assertIdle();
+  private static void assertOnlyCopies(MemoryCluster nodes, String blob, long length) {
+    nodes.transfers.assertIdle();
     var up = nodes.nodes.stream().filter(node -> !node.down).toList();
     assertEquals(2, up.size());
     for (var node : up) {
       assertEquals(Set.of(blob), node.disk.blobs.keySet());
-      get(nodes.download(node, blob, length));
+      get(nodes.transfers.download(node, blob, length));
     }
   }
 
@@ -52,12 +53,12 @@ final class RestartingBlobTest {
     long length = 10L * CHUNK + tail * (CHUNK + 1L);
     // The last two shards of the node are needed, and only one of them.
     for (int calls = 0; calls < 5 + 3 * tail; calls++) {
-      var nodes = new CodedCluster(3, 1, 3).coded("5+4");
+      var nodes = new MemoryCluster(3, 1, 3).coded("5+4");
       var left = new AtomicInteger(calls);
-      nodes.beforeCall =
+      nodes.network.beforeCall =
           (node, _) -> node.down |= node == nodes.node(stopping) && left.getAndDecrement() == 0;
       var announced = known ? OptionalLong.of(length) : OptionalLong.empty();
-      var blob = get(nodes.upload(nodes.node(0).blobs.begin(REGION, announced), length));
+      var blob = get(nodes.transfers.upload(nodes.node(0).blobs.begin(REGION, announced), length));
       assertOnlyCopies(nodes, blob, length);
     }
   }
@@ -69,12 +70,12 @@ final class RestartingBlobTest {
     cluster.node(2).down = true;
     var appends = new ArrayList<CompletableFuture<Void>>();
     for (int chunk = 12; chunk < 18; chunk++) {
-      appends.add(cluster.append(writer, chunk, LENGTH));
+      appends.add(cluster.transfers.append(writer, chunk, LENGTH));
     }
     var finished = writer.finish().toCompletableFuture();
     assertFalse(finished.isDone());
     cluster.node(1).resume();
-    appends.forEach(CodedCluster::get);
+    appends.forEach(Transfers::get);
     get(finished);
     assertOnlyCopies(cluster, writer.blobId(), LENGTH);
   }
@@ -83,13 +84,13 @@ final class RestartingBlobTest {
   void placesAreReportedForTheBlobThatIsCommitted() {
     var placed = new ArrayList<PlacedBlob>();
     gateway.blobs.onPlaced(placed::add);
-    assertEquals(get(cluster.upload(gateway, LENGTH)), placed.getLast().blobId());
+    assertEquals(get(cluster.transfers.upload(gateway, LENGTH)), placed.getLast().blobId());
     assertEquals(9, placed.getLast().holders().size());
     assertEquals(5, placed.getLast().needed());
 
     var writer = underWay();
     cluster.node(2).down = true;
-    assertEquals(get(cluster.upload(writer, 12, LENGTH)), placed.getLast().blobId());
+    assertEquals(get(cluster.transfers.upload(writer, 12, LENGTH)), placed.getLast().blobId());
     assertEquals(
         Set.of(gateway.member.nodeId(), cluster.node(1).member.nodeId()),
         Set.copyOf(placed.getLast().holders()));
@@ -101,28 +102,28 @@ final class RestartingBlobTest {
     var writer = underWay();
     cluster.node(1).down = true;
     cluster.node(1).silent = true;
-    get(cluster.append(writer, 12, 16, LENGTH));
+    get(cluster.transfers.append(writer, 12, 16, LENGTH));
     cluster.node(1).down = false;
     cluster.node(1).disk.open.clear();
     cluster.node(2).down = true;
-    assertOnlyCopies(cluster, get(cluster.upload(writer, 16, LENGTH)), LENGTH);
+    assertOnlyCopies(cluster, get(cluster.transfers.upload(writer, 16, LENGTH)), LENGTH);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {2, 5, 12})
   void slowUploadOutlivesARollingRestartBetweenTwoChunks(int chunks) {
     var writer = gateway.blobs.begin(REGION, OptionalLong.of(LENGTH));
-    get(cluster.append(writer, 0, chunks, LENGTH));
+    get(cluster.transfers.append(writer, 0, chunks, LENGTH));
     cluster.node(1).down = true;
     cluster.node(1).silent = true;
     cluster.node(1).disk.open.clear();
-    cluster.look(2);
+    cluster.transfers.look(2);
     cluster.node(1).down = false;
     cluster.node(1).silent = false;
     cluster.node(2).down = true;
     cluster.node(2).silent = true;
-    var blob = get(cluster.upload(writer, chunks, LENGTH));
-    get(cluster.download(cluster.node(1), blob, LENGTH));
+    var blob = get(cluster.transfers.upload(writer, chunks, LENGTH));
+    get(cluster.transfers.download(cluster.node(1), blob, LENGTH));
   }
 
   @Test
@@ -131,25 +132,25 @@ final class RestartingBlobTest {
     var first = writer.blobId();
     cluster.node(1).refuses = path -> path.contains(first + "050401");
     cluster.node(2).refuses = path -> path.contains(first + "050402");
-    var blob = get(cluster.upload(writer, 12, LENGTH));
+    var blob = get(cluster.transfers.upload(writer, 12, LENGTH));
     assertEquals(3, cluster.copies(blob));
-    assertEquals(List.of(), cluster.pieces(first));
-    get(cluster.download(cluster.node(1), blob, LENGTH));
+    assertEquals(Set.of(), cluster.held(first));
+    get(cluster.transfers.download(cluster.node(1), blob, LENGTH));
   }
 
   @Test
   void frozenNodeIsLeftAsSoonAsItIsKnownToBeSilent() {
     var writer = underWay();
     cluster.node(2).hangs = _ -> true;
-    var upload = cluster.upload(writer, 12, LENGTH);
-    cluster.look(20);
+    var upload = cluster.transfers.upload(writer, 12, LENGTH);
+    cluster.transfers.look(20);
     assertFalse(upload.isDone(), "it answers other calls");
     cluster.node(2).silent = true;
-    cluster.look(1);
+    cluster.transfers.look(1);
     assertEquals(2, cluster.copies(get(upload)));
     cluster.node(2).resume();
-    cluster.assertIdle();
-    get(cluster.download(gateway, get(upload), LENGTH));
+    cluster.transfers.assertIdle();
+    get(cluster.transfers.download(gateway, get(upload), LENGTH));
   }
 
   @Test
@@ -157,7 +158,7 @@ final class RestartingBlobTest {
     var writer = underWay();
     gateway.disk.damaged.add(cluster.shard(writer.blobId(), 0));
     cluster.node(2).down = true;
-    assertOnlyCopies(cluster, get(cluster.upload(writer, 12, LENGTH)), LENGTH);
+    assertOnlyCopies(cluster, get(cluster.transfers.upload(writer, 12, LENGTH)), LENGTH);
   }
 
   @Test
@@ -166,12 +167,12 @@ final class RestartingBlobTest {
     var shard = cluster.shard(writer.blobId(), 0);
     cluster.node(1).hangs = path -> path.startsWith("read/");
     cluster.node(2).down = true;
-    var upload = cluster.upload(writer, 12, LENGTH);
+    var upload = cluster.transfers.upload(writer, 12, LENGTH);
     gateway.disk.blobs.getOrDefault(shard, List.of()).get(1)[9]++;
     cluster.node(1).resume();
     assertEquals(Failure.INTERNAL, refusal(upload).failure());
     assertEquals(Map.of(), gateway.disk.blobs);
-    cluster.assertIdle();
+    cluster.transfers.assertIdle();
   }
 
   @Test
@@ -179,14 +180,14 @@ final class RestartingBlobTest {
     var writer = underWay();
     cluster.node(1).hangs = path -> path.startsWith("read/");
     cluster.node(2).down = true;
-    var upload = cluster.upload(writer, 12, LENGTH);
+    var upload = cluster.transfers.upload(writer, 12, LENGTH);
     cluster.node(1).refuses = path -> path.startsWith("write/");
     cluster.node(1).resume();
     cluster.pass(RestartingBlob.RETRY_PAUSE);
     assertEquals(Failure.UNAVAILABLE, refusal(upload).failure());
     assertEquals(Map.of(), gateway.disk.blobs);
     assertEquals(Map.of(), cluster.node(1).disk.blobs);
-    cluster.assertIdle();
+    cluster.transfers.assertIdle();
   }
 
   @Test
@@ -195,7 +196,7 @@ final class RestartingBlobTest {
     var first = writer.blobId();
     cluster.node(1).refuses = path -> !path.contains(first);
     cluster.node(2).down = true;
-    var upload = cluster.upload(writer, 12, LENGTH);
+    var upload = cluster.transfers.upload(writer, 12, LENGTH);
     cluster.node(1).refuses = _ -> false;
     cluster.pass(RestartingBlob.RETRY_PAUSE);
     assertOnlyCopies(cluster, get(upload), LENGTH);
@@ -206,9 +207,10 @@ final class RestartingBlobTest {
     var writer = underWay();
     cluster.node(1).down = true;
     cluster.node(2).down = true;
-    assertEquals(Failure.UNAVAILABLE, refusal(cluster.upload(writer, 12, LENGTH)).failure());
+    assertEquals(
+        Failure.UNAVAILABLE, refusal(cluster.transfers.upload(writer, 12, LENGTH)).failure());
     assertEquals(Map.of(), gateway.disk.blobs);
-    cluster.assertIdle();
+    cluster.transfers.assertIdle();
   }
 
   @Test
@@ -216,25 +218,27 @@ final class RestartingBlobTest {
     var writer = underWay();
     cluster.node(1).hangs = path -> path.matches("read/.*/1.checked");
     cluster.node(2).down = true;
-    var upload = cluster.upload(writer, 12, LENGTH);
+    var upload = cluster.transfers.upload(writer, 12, LENGTH);
     writer.abandon();
     cluster.node(1).resume();
     assertEquals(Failure.UNAVAILABLE, refusal(upload).failure());
     assertEquals(Map.of(), gateway.disk.blobs);
     assertEquals(Map.of(), cluster.node(1).disk.blobs);
-    cluster.assertIdle();
+    cluster.transfers.assertIdle();
   }
 
   @Test
   void restoreKeepsItsIdAndSoLeavesNoShortPieces() {
     var id = gateway.disk.newBlobId(OptionalLong.empty(), true);
     var writer = gateway.blobs.restore(REGION, id, LENGTH);
-    get(cluster.append(writer, 0, 12, LENGTH));
+    get(cluster.transfers.append(writer, 0, 12, LENGTH));
     cluster.node(2).down = true;
-    assertEquals(Failure.UNAVAILABLE, refusal(cluster.upload(writer, 12, LENGTH)).failure());
-    assertEquals(0, cluster.calls("finish/"));
+    assertEquals(
+        Failure.UNAVAILABLE, refusal(cluster.transfers.upload(writer, 12, LENGTH)).failure());
+    assertEquals(0, cluster.network.calls("finish/"));
     cluster.pass(Setbacks.PAUSE);
-    assertEquals(id, get(cluster.upload(gateway.blobs.restore(REGION, id, LENGTH), LENGTH)));
+    assertEquals(
+        id, get(cluster.transfers.upload(gateway.blobs.restore(REGION, id, LENGTH), LENGTH)));
     assertOnlyCopies(cluster, id, LENGTH);
   }
 
@@ -242,6 +246,6 @@ final class RestartingBlobTest {
   void singleChunkGoesToANodeThatSeemedAwayIfAnotherFails() {
     cluster.node(1).silent = true;
     cluster.node(2).down = true;
-    assertOnlyCopies(cluster, cluster.write(100), 100);
+    assertOnlyCopies(cluster, cluster.transfers.write(100), 100);
   }
 }

@@ -1,11 +1,12 @@
 package coffer.node.storage.coded;
 
-import static coffer.node.storage.coded.CodedCluster.CHUNK;
-import static coffer.node.storage.coded.CodedCluster.get;
+import static coffer.node.storage.coded.Transfers.CHUNK;
+import static coffer.node.storage.coded.Transfers.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.storage.MemoryCluster;
 import coffer.node.storage.replica.Stragglers;
 import java.time.Duration;
 import java.util.List;
@@ -16,15 +17,15 @@ import org.junit.jupiter.api.Test;
 final class SlowHoldersTest {
   private static final long LENGTH = 5L * CHUNK;
 
-  private final CodedCluster cluster = new CodedCluster(3, 1, 3).coded("5+4");
-  private final CodedCluster.Node gateway = cluster.node(0);
+  private final MemoryCluster cluster = new MemoryCluster(3, 1, 3).coded("5+4");
+  private final MemoryCluster.Node gateway = cluster.node(0);
 
   /** The number of uploads, of one a second, that wait for a node's calls of that duration. */
   private int delayed(int uploads, String calls, Duration delay) {
     int delayed = 0;
     for (int count = 0; count < uploads; count++) {
       cluster.node(2).hangs = path -> path.contains(calls);
-      var upload = cluster.upload(gateway, 3L * CHUNK);
+      var upload = cluster.transfers.upload(gateway, 3L * CHUNK);
       delayed += upload.isDone() ? 0 : 1;
       cluster.pass(delay);
       cluster.node(2).resume();
@@ -48,32 +49,32 @@ final class SlowHoldersTest {
     var delay = Duration.ofMillis(900);
     assertTrue(delayed(6, "write/", delay) > 0);
     assertEquals(0, delayed(3, "write/", delay));
-    assertEquals(3, cluster.copies(cluster.write(20L * CHUNK)));
-    assertEquals(9, cluster.shards(cluster.write(LENGTH)));
+    assertEquals(3, cluster.copies(cluster.transfers.write(20L * CHUNK)));
+    assertEquals(9, cluster.shards(cluster.transfers.write(LENGTH)));
   }
 
   @Test
   void silentNodeGetsNoRequests() {
-    var blob = cluster.write(LENGTH);
+    var blob = cluster.transfers.write(LENGTH);
     cluster.node(2).hangs = _ -> true;
     cluster.node(2).silent = true;
     for (long length : List.of(100L, 2L * CHUNK, LENGTH)) {
       cluster.pass(Duration.ofMinutes(1));
-      get(cluster.download(gateway, cluster.write(length), length));
-      get(cluster.download(gateway, blob, LENGTH));
+      get(cluster.transfers.download(gateway, cluster.transfers.write(length), length));
+      get(cluster.transfers.download(gateway, blob, LENGTH));
     }
   }
 
   @Test
   void readsOfAHungDriveAreSoonOvertaken() {
-    var blob = cluster.write(LENGTH);
+    var blob = cluster.transfers.write(LENGTH);
     cluster.node(1).hangs = path -> path.contains("050401/");
-    var first = cluster.download(gateway, blob, LENGTH);
+    var first = cluster.transfers.download(gateway, blob, LENGTH);
     cluster.pass(ReadTimes.SLOW_MIN);
     get(first);
     for (int second = 0; second < 2 * ReadTimes.SUSPICION.toSeconds(); second++) {
       cluster.pass(Duration.ofSeconds(1));
-      var later = cluster.download(gateway, blob, LENGTH);
+      var later = cluster.transfers.download(gateway, blob, LENGTH);
       cluster.pass(ReadTimes.SUSPECT_SLOW_MIN);
       get(later);
     }
@@ -81,11 +82,11 @@ final class SlowHoldersTest {
 
   @Test
   void driveThatLagsIsReadIfNothingElseHasTheChunk() {
-    var blob = cluster.write(LENGTH);
+    var blob = cluster.transfers.write(LENGTH);
     cluster.node(2).down = true;
     gateway.disk.blobs.remove(cluster.shard(blob, 0));
     cluster.node(1).refuses = path -> path.matches("read/.*050401/0");
-    get(cluster.download(gateway, blob, LENGTH));
+    get(cluster.transfers.download(gateway, blob, LENGTH));
   }
 
   @Test

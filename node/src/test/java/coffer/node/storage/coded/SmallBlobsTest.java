@@ -1,14 +1,15 @@
 package coffer.node.storage.coded;
 
-import static coffer.node.storage.coded.CodedCluster.CHUNK;
-import static coffer.node.storage.coded.CodedCluster.REGION;
-import static coffer.node.storage.coded.CodedCluster.get;
+import static coffer.node.storage.MemoryCluster.REGION;
+import static coffer.node.storage.coded.Transfers.CHUNK;
+import static coffer.node.storage.coded.Transfers.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.peer.placement.Code;
+import coffer.node.storage.MemoryCluster;
 import coffer.node.storage.ShardSums;
 import coffer.node.storage.StoredRange;
 import java.util.List;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class SmallBlobsTest {
   private static final int PHOTO = 1_234_567;
 
-  private final CodedCluster cluster = new CodedCluster(3, 1, 3).coded("5+4");
+  private final MemoryCluster cluster = new MemoryCluster(3, 1, 3).coded("5+4");
   private final BlobRewrites rewrites = cluster.node(0).blobs.rewrites();
 
   @ParameterizedTest
@@ -53,7 +54,7 @@ final class SmallBlobsTest {
   @ParameterizedTest
   @ValueSource(ints = {131_072, 200_003, CHUNK, CHUNK + 1, 5 * CHUNK / 4, 2_097_151})
   void shardsAreNotPaddedAndSurviveANode(int length) {
-    var blob = cluster.write(length);
+    var blob = cluster.transfers.write(length);
     for (int number = 0; number < 9; number++) {
       var shard = cluster.shard(blob, number);
       var cells = cluster.holder(shard).disk.blobs.get(shard);
@@ -61,26 +62,26 @@ final class SmallBlobsTest {
     }
     for (boolean down : new boolean[] {false, true}) {
       cluster.node(1).down = down;
-      get(cluster.download(cluster.node(2), blob, length));
+      get(cluster.transfers.download(cluster.node(2), blob, length));
       for (int from = 0; from < length; from += 65_552) {
         var segment = new StoredRange(from, Math.min(length, from + 65_552));
-        get(cluster.download(cluster.node(0).blobs.open(REGION, blob, length), segment));
+        get(cluster.transfers.download(cluster.node(0).blobs.open(REGION, blob, length), segment));
       }
     }
-    cluster.assertIdle();
+    cluster.transfers.assertIdle();
   }
 
   @Test
   void uploadThatLosesANodeEndsAsCopies() {
     cluster.node(1).down = true;
-    var blob = cluster.write(PHOTO);
+    var blob = cluster.transfers.write(PHOTO);
     assertEquals(2, cluster.copies(blob));
-    get(cluster.download(cluster.node(2), blob, PHOTO));
+    get(cluster.transfers.download(cluster.node(2), blob, PHOTO));
   }
 
   private String uncoded() {
     var writer = cluster.node(0).blobs.beginUncoded(REGION, OptionalLong.of(PHOTO));
-    return get(cluster.upload(writer, PHOTO));
+    return get(cluster.transfers.upload(writer, PHOTO));
   }
 
   @Test
@@ -91,7 +92,7 @@ final class SmallBlobsTest {
     assertFalse(BlobRewrites.suits(coded, PHOTO));
     assertEquals(9, cluster.shards(coded));
     assertEquals(3, cluster.copies(old));
-    get(cluster.download(cluster.node(1), coded, PHOTO));
+    get(cluster.transfers.download(cluster.node(1), coded, PHOTO));
   }
 
   @Test
@@ -121,7 +122,7 @@ final class SmallBlobsTest {
   private void assertNotRewritten(String old) {
     assertThrows(CompletionException.class, () -> get(rewrites.rewrite(REGION, old, PHOTO)));
     cluster.nodes.forEach(node -> assertEquals(Set.of(old), node.disk.blobs.keySet()));
-    cluster.assertIdle();
+    cluster.transfers.assertIdle();
   }
 
   @Test

@@ -11,10 +11,9 @@ import coffer.node.peer.placement.Code;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.runtime.pace.Throttle;
 import coffer.node.storage.BlobStore;
-import coffer.node.storage.replica.MemoryCluster;
-import coffer.node.storage.replica.MemoryCluster.Node;
+import coffer.node.storage.MemoryCluster;
+import coffer.node.storage.MemoryCluster.Node;
 import coffer.node.storage.replica.Pieces;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -33,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class RebuilderTest {
   private static final int CHUNK = BlobStore.CHUNK_BYTES;
 
-  private final MemoryCluster cluster = new MemoryCluster(1, 3, Clock.systemUTC());
+  private final MemoryCluster cluster = new MemoryCluster(1, 3);
   private final Node self = cluster.nodes.get(0);
   private final Node other = cluster.nodes.get(1);
   private final Node third = cluster.nodes.get(2);
@@ -83,7 +82,7 @@ final class RebuilderTest {
   }
 
   private long reads() {
-    return cluster.paths.stream().filter(path -> path.startsWith("/chunks/read")).count();
+    return cluster.network.paths.stream().filter(path -> path.startsWith("read")).count();
   }
 
   @ParameterizedTest

@@ -1,8 +1,8 @@
 package coffer.node.storage.repair;
 
-import static coffer.node.storage.repair.RepairedCluster.GRACE;
-import static coffer.node.storage.repair.RepairedCluster.LENGTH;
-import static coffer.node.storage.repair.RepairedCluster.REGION;
+import static coffer.node.storage.MemoryCluster.REGION;
+import static coffer.node.storage.repair.ManualRepair.GRACE;
+import static coffer.node.storage.repair.ManualRepair.LENGTH;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,8 +12,9 @@ import coffer.node.peer.placement.Partitions;
 import coffer.node.peer.placement.Scope;
 import coffer.node.runtime.pace.Throttle;
 import coffer.node.storage.BlobStore;
+import coffer.node.storage.MemoryCluster;
+import coffer.node.storage.MemoryCluster.Node;
 import coffer.node.storage.quarantine.Quarantine;
-import coffer.node.storage.replica.MemoryCluster.Node;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,37 +30,37 @@ final class ComparisonTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final int MANY = RepairPass.DEFERRED_MAX + 2_000;
 
-  private final RepairedCluster cluster = new RepairedCluster(3, 1);
+  private final MemoryCluster cluster = new MemoryCluster(3, 1);
   private final Node node = cluster.nodes.getFirst();
 
   @Test
   void healthyNodeReadsNoEntryAndAsksNobody() {
-    cluster.store(MANY);
+    cluster.repair.store(MANY);
     healing().tick();
-    cluster.tickAfter(node, Duration.ofHours(2));
+    cluster.repair.tickAfter(node, Duration.ofHours(2));
     assertTrue(healing().progress().lastFullComparison().isPresent());
-    assertEquals(0, cluster.list.entriesRead);
-    assertEquals(List.of(), cluster.memory.paths);
+    assertEquals(0, cluster.repair.list.entriesRead);
+    assertEquals(List.of(), cluster.network.paths);
   }
 
   @Test
   void blobsOfDifferentPartitionsAreFoundByOneLookupEach() {
     var byPartition =
-        cluster.store(MANY).stream()
+        cluster.repair.store(MANY).stream()
             .collect(Collectors.toMap(Partitions::of, blob -> blob, (one, other) -> one));
     byPartition.values().stream().limit(100).forEach(node.disk.blobs::remove);
     healing().compareAndRepair();
     assertEquals(MANY, node.disk.blobs.size());
-    assertEquals(100, cluster.list.entriesRead);
-    assertEquals(2, cluster.calls("pieces"));
+    assertEquals(100, cluster.repair.list.entriesRead);
+    assertEquals(2, cluster.network.calls("pieces"));
   }
 
   @Test
   void refillGoesOnAfterARestartAndCountsWhatIsLeft() {
-    cluster.store(MANY);
+    cluster.repair.store(MANY);
     node.disk.blobs.clear();
     var seen = new ArrayList<Healing.Backlog>();
-    cluster.throttle =
+    cluster.repair.throttle =
         bytes -> {
           if (node.disk.blobs.size() == 1_000) {
             seen.add(healing().backlog());
@@ -71,31 +72,31 @@ final class ComparisonTest {
     long left = MANY - 1_000;
     assertEquals(new Healing.Backlog(1_000, 1_000 * LENGTH, left, left * LENGTH), seen.getFirst());
 
-    cluster.restart(node);
-    cluster.throttle = Throttle.NONE;
+    cluster.repair.restart(node);
+    cluster.repair.throttle = Throttle.NONE;
     healing().compareAndRepair();
     assertEquals(new Healing.Backlog(left, left * LENGTH, 0, 0), healing().backlog());
-    assertEquals(MANY, cluster.calls("read"), "nothing is copied twice");
-    assertEquals(cluster.rows, node.disk.blobs.keySet());
+    assertEquals(MANY, cluster.network.calls("read"), "nothing is copied twice");
+    assertEquals(cluster.repair.rows, node.disk.blobs.keySet());
   }
 
   @Test
   void blobsWithOneCopyGoFirst() {
-    var scarce = Set.copyOf(cluster.store(MANY).subList(0, 50));
+    var scarce = Set.copyOf(cluster.repair.store(MANY).subList(0, 50));
     node.disk.blobs.clear();
     scarce.forEach(cluster.nodes.getLast().disk.blobs::remove);
     healing().compareAndRepair();
-    var reads = cluster.memory.paths.stream().filter(path -> path.startsWith("/chunks/read"));
+    var reads = cluster.network.paths.stream().filter(path -> path.startsWith("read"));
     assertEquals(
-        scarce, reads.limit(50).map(path -> path.split("/", -1)[3]).collect(Collectors.toSet()));
-    assertTrue(cluster.calls("pieces") < MANY / 100);
+        scarce, reads.limit(50).map(path -> path.split("/", -1)[1]).collect(Collectors.toSet()));
+    assertTrue(cluster.network.calls("pieces") < MANY / 100);
   }
 
   @Test
   void blobsOfUnknownLengthArePacedByWhatTheyHave() {
     var paid = new ArrayList<Long>();
-    cluster.throttle = paid::add;
-    Stream.generate(cluster::write)
+    cluster.repair.throttle = paid::add;
+    Stream.generate(cluster.repair::write)
         .limit(3)
         .forEach(blob -> healing().suspect(blob, cluster.nodes.getLast().member.nodeId()));
     assertEquals(List.of(100L, 100L, 100L), paid);
@@ -103,7 +104,7 @@ final class ComparisonTest {
 
   @Test
   void chunksArriveInOrderFromWhoeverHasThem() {
-    var blob = cluster.store(1).getFirst();
+    var blob = cluster.repair.store(1).getFirst();
     var chunks = new ArrayList<byte[]>();
     for (byte number = 0; number < 6; number++) {
       chunks.add(new byte[number < 5 ? BlobStore.CHUNK_BYTES : 7]);
@@ -120,40 +121,40 @@ final class ComparisonTest {
 
   @Test
   void garbageAndQuarantinedBlobsAreNotReadAgainAndHideNothing() {
-    var blobs = cluster.store(MANY);
-    blobs.subList(0, 2_000).forEach(cluster.rows::remove);
-    cluster.garbage.addAll(blobs.subList(0, 1_000));
-    cluster.garbage.forEach(node.disk.blobs::remove);
-    cluster.tickAfter(node, Duration.ZERO);
-    cluster.list.entriesRead = 0;
-    cluster.tickAfter(node, MINUTE);
-    assertTrue(cluster.list.entriesRead < 2_000, "at most a lookup each");
-    assertEquals(List.of(), cluster.memory.paths);
+    var blobs = cluster.repair.store(MANY);
+    blobs.subList(0, 2_000).forEach(cluster.repair.rows::remove);
+    cluster.repair.garbage.addAll(blobs.subList(0, 1_000));
+    cluster.repair.garbage.forEach(node.disk.blobs::remove);
+    cluster.repair.tickAfter(node, Duration.ZERO);
+    cluster.repair.list.entriesRead = 0;
+    cluster.repair.tickAfter(node, MINUTE);
+    assertTrue(cluster.repair.list.entriesRead < 2_000, "at most a lookup each");
+    assertEquals(List.of(), cluster.network.paths);
 
     blobs.subList(2_000, MANY).forEach(node.disk.blobs::remove);
-    cluster.tickAfter(node, MINUTE);
-    cluster.tickAfter(node, Duration.ofSeconds(15));
-    assertTrue(node.disk.blobs.keySet().containsAll(cluster.rows));
+    cluster.repair.tickAfter(node, MINUTE);
+    cluster.repair.tickAfter(node, Duration.ofSeconds(15));
+    assertTrue(node.disk.blobs.keySet().containsAll(cluster.repair.rows));
   }
 
   @Test
   void writesInFlightAreNeitherFetchedNorCountedNorMergedFor() {
-    cluster.store(MANY);
+    cluster.repair.store(MANY);
     healing().tick();
     cluster.pass(MINUTE);
-    var arriving = cluster.store(500);
+    var arriving = cluster.repair.store(500);
     arriving.forEach(node.disk.blobs::remove);
     arriving.forEach(blob -> healing().applied(REGION, blob));
     healing().tick();
-    assertTrue(cluster.list.entriesRead <= 500);
+    assertTrue(cluster.repair.list.entriesRead <= 500);
     assertEquals(0, healing().progress().missing());
-    assertEquals(List.of(), cluster.memory.paths);
+    assertEquals(List.of(), cluster.network.paths);
   }
 
   @Test
   void incompleteCopiesAreFetchedEvenInPairs() {
     var pair =
-        cluster.store(1_000).stream()
+        cluster.repair.store(1_000).stream()
             .collect(Collectors.groupingBy(Partitions::of))
             .values()
             .stream()
@@ -167,35 +168,35 @@ final class ComparisonTest {
 
   @Test
   void listThatIsBeingBuiltRepairsWritesAndPromisesNothing() {
-    cluster.list.complete = false;
-    var orphan = cluster.write();
-    var missed = cluster.store(1).getFirst();
+    cluster.repair.list.complete = false;
+    var orphan = cluster.repair.write();
+    var missed = cluster.repair.store(1).getFirst();
     node.disk.blobs.remove(missed);
     node.disk.full = true;
     healing().applied(REGION, missed);
-    cluster.tickAfter(node, MINUTE);
+    cluster.repair.tickAfter(node, MINUTE);
     node.disk.full = false;
     for (int day = 0; day < 4; day++) {
-      cluster.tickAfter(node, Quarantine.USUAL_PERIOD);
+      cluster.repair.tickAfter(node, Quarantine.USUAL_PERIOD);
     }
     assertEquals(Set.of(orphan, missed), node.disk.blobs.keySet());
     assertEquals(Optional.empty(), healing().progress().lastFullComparison());
     assertNotEquals(0, healing().unmoved().toCompletableFuture().join());
 
-    cluster.list.complete = true;
+    cluster.repair.list.complete = true;
     healing().tick();
     assertTrue(healing().progress().lastFullComparison().isPresent());
   }
 
   @Test
   void emptyIndexPausesTheSweep() {
-    cluster.store(MANY);
-    cluster.rows.clear();
+    cluster.repair.store(MANY);
+    cluster.repair.rows.clear();
     for (int look = 0; look < 3; look++) {
-      cluster.tickAfter(node, GRACE.plus(MINUTE));
+      cluster.repair.tickAfter(node, GRACE.plus(MINUTE));
     }
-    cluster.tickAfter(node, Quarantine.USUAL_PERIOD.multipliedBy(2));
-    assertEquals(new Quarantine.State(MANY, true), cluster.quarantine(node).state());
+    cluster.repair.tickAfter(node, Quarantine.USUAL_PERIOD.multipliedBy(2));
+    assertEquals(new Quarantine.State(MANY, true), cluster.repair.quarantine(node).state());
     assertEquals(MANY, node.disk.blobs.size());
   }
 
@@ -215,13 +216,14 @@ final class ComparisonTest {
 
   @Test
   void leavingNodeCountsByPagesAndLooksAtAllBeforeItSaysNone() {
-    var four = new RepairedCluster(1, 4);
+    var four = new MemoryCluster(1, 4);
     var leaving = four.nodes.getFirst();
-    four.store(2 * Departure.COUNTED_MAX + 4_000);
+    four.repair.store(2 * Departure.COUNTED_MAX + 4_000);
     leaving.state(Member.State.LEAVING);
-    var healing = four.healing(leaving);
+    var healing = four.repair.healing(leaving);
     assertEquals(leaving.disk.blobs.size(), healing.unmoved().toCompletableFuture().join());
-    assertTrue(four.list.entriesRead < four.rows.size(), "the rest is counted by digests");
+    assertTrue(
+        four.repair.list.entriesRead < four.repair.rows.size(), "the rest is counted by digests");
 
     var blobs = new ArrayList<>(leaving.disk.blobs.keySet());
     blobs.sort(Comparator.comparing(Partitions::of));
@@ -235,6 +237,6 @@ final class ComparisonTest {
   }
 
   private Healing healing() {
-    return cluster.healing(node);
+    return cluster.repair.healing(node);
   }
 }

@@ -1,7 +1,7 @@
 package coffer.node.storage.repair;
 
-import static coffer.node.storage.repair.RepairedCluster.GRACE;
-import static coffer.node.storage.repair.RepairedCluster.REGION;
+import static coffer.node.storage.MemoryCluster.REGION;
+import static coffer.node.storage.repair.ManualRepair.GRACE;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -11,7 +11,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.node.peer.Member;
 import coffer.node.runtime.pace.PaceLimits;
 import coffer.node.runtime.pace.Pacing;
-import coffer.node.storage.replica.MemoryCluster.Node;
+import coffer.node.storage.MemoryCluster;
+import coffer.node.storage.MemoryCluster.Node;
 import coffer.worker.Workers;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -26,10 +27,10 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 final class HealingTest {
-  private final RepairedCluster cluster = new RepairedCluster(3, 2);
+  private final MemoryCluster cluster = new MemoryCluster(3, 2);
   private final Node gateway = cluster.nodes.getFirst();
-  private final Set<String> rows = cluster.rows;
-  private final Set<String> garbage = cluster.garbage;
+  private final Set<String> rows = cluster.repair.rows;
+  private final Set<String> garbage = cluster.repair.garbage;
 
   @Test
   void wipedDiskIsRestored() {
@@ -51,7 +52,7 @@ final class HealingTest {
 
   @Test
   void blobFinishedMeanwhileIsNotFetched() {
-    cluster.beforeRowsAreRead = () -> rows.add(write(100));
+    cluster.repair.beforeRowsAreRead = () -> rows.add(write(100));
     tick();
     assertTrue(rows.size() >= 6);
     for (var node : cluster.nodes) {
@@ -81,7 +82,7 @@ final class HealingTest {
   void garbageIsKeptWhereItIsAndCopiedNowhere() {
     var blob = write(100);
     garbage.add(blob);
-    cluster.list.catchUp();
+    cluster.repair.list.catchUp();
     var target = holder(blob, 0);
     var kept = holder(blob, 1);
     target.disk.blobs.remove(blob);
@@ -113,7 +114,7 @@ final class HealingTest {
   void damageThatTheScrubFindsInGarbageDoesNotCount() {
     var blob = write(100);
     garbage.add(blob);
-    cluster.list.catchUp();
+    cluster.repair.list.catchUp();
     var healing = healing(holder(blob, 0));
     cluster.nodes.stream()
         .filter(node -> !node.equals(holder(blob, 0)))
@@ -142,7 +143,7 @@ final class HealingTest {
     tick();
     var blob = write(100);
     rows.add(blob);
-    cluster.list.catchUp();
+    cluster.repair.list.catchUp();
     var target = holder(blob, 0);
     target.disk.blobs.remove(blob);
     healing(target).applied(REGION, blob);
@@ -288,9 +289,9 @@ final class HealingTest {
     assertEquals(0, healing(node).progress().healed());
     assertEquals(1, healing(node).progress().missing());
     other.down = false;
-    cluster.tickAfter(node, Duration.ofSeconds(15));
+    cluster.repair.tickAfter(node, Duration.ofSeconds(15));
     assertEquals(1, healing(node).progress().healed());
-    cluster.tickAfter(node, Duration.ofMinutes(1));
+    cluster.repair.tickAfter(node, Duration.ofMinutes(1));
     assertEquals(1, healing(node).progress().healed());
     assertEquals(0, healing(node).progress().missing());
   }
@@ -309,11 +310,11 @@ final class HealingTest {
   }
 
   private void tick() {
-    cluster.tick();
+    cluster.repair.tick();
   }
 
   private Healing healing(Node node) {
-    return cluster.healing(node);
+    return cluster.repair.healing(node);
   }
 
   private String write(int length) {
@@ -330,7 +331,7 @@ final class HealingTest {
   }
 
   private Node holder(String blob, int number) {
-    return cluster.holder(blob, number);
+    return cluster.repair.holder(blob, number);
   }
 
   private Node notHolding(String blob) {

@@ -1,6 +1,6 @@
 package coffer.node.storage.repair;
 
-import static coffer.node.storage.repair.RepairedCluster.REGION;
+import static coffer.node.storage.MemoryCluster.REGION;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,10 +16,11 @@ import coffer.node.peer.placement.Slot;
 import coffer.node.runtime.pace.PaceLimits;
 import coffer.node.runtime.pace.Pacing;
 import coffer.node.storage.Invariant;
+import coffer.node.storage.MemoryCluster;
+import coffer.node.storage.MemoryCluster.Node;
 import coffer.node.storage.ShardSums;
 import coffer.node.storage.quarantine.Quarantine;
 import coffer.node.storage.rebuild.SampleBlob;
-import coffer.node.storage.replica.MemoryCluster.Node;
 import coffer.worker.Workers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -41,7 +42,7 @@ final class LayoutRepairTest {
   private static final int LENGTH = 300_000;
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
-  private final RepairedCluster cluster = new RepairedCluster(1, 4);
+  private final MemoryCluster cluster = new MemoryCluster(1, 4);
   private final List<Node> nodes = cluster.nodes;
 
   @BeforeEach
@@ -51,134 +52,134 @@ final class LayoutRepairTest {
   }
 
   private Healing.Progress progress(int node) {
-    return cluster.healing(nodes.get(node)).progress();
+    return cluster.repair.healing(nodes.get(node)).progress();
   }
 
   private int unmoved(int node) {
-    return cluster.healing(nodes.get(node)).unmoved().toCompletableFuture().join();
+    return cluster.repair.healing(nodes.get(node)).unmoved().toCompletableFuture().join();
   }
 
   @Test
   void blobFollowsEveryChangeOfTheLayout() {
-    var blob = cluster.store(LENGTH, true);
+    var blob = cluster.repair.store(LENGTH, true);
     for (var layout :
         List.of("012 4+2 001122", "012 4+2 331122", "012 4+2 113322", "123 5+2 1133220", "023  ")) {
       var fields = layout.split(" ", -1);
       cluster.layOut(fields[0], fields[1], fields[2]);
       assertEquals(Optional.empty(), progress(0).lastFullComparison(), "at once");
-      cluster.settle();
-      cluster.assertInPlace(blob);
+      cluster.repair.settle();
+      cluster.repair.assertInPlace(blob);
       assertEquals(0, progress(0).missing());
     }
   }
 
   @Test
   void standaloneNodeConvertsRebuildsAndMends() {
-    var alone = new RepairedCluster(1, 1);
+    var alone = new MemoryCluster(1, 1);
     var node = alone.nodes.getFirst();
-    var blob = alone.store(LENGTH, true);
-    var small = alone.store(1).getFirst();
+    var blob = alone.repair.store(LENGTH, true);
+    var small = alone.repair.store(1).getFirst();
     node.disk.drives = 6;
     alone.layOut("000", "4+2", "000000");
-    alone.settle();
-    alone.assertInPlace(blob);
+    alone.repair.settle();
+    alone.repair.assertInPlace(blob);
     assertEquals(
         3, node.disk.blobs.keySet().stream().filter(piece -> piece.startsWith(small)).count());
 
     node.disk.blobs.remove(blob.shard("4+2", 1).text());
     var damaged = blob.shard("4+2", 5).text();
     node.disk.damaged.add(damaged);
-    alone.healing(node).copies().record(damaged, new CopyVerdict.Damaged(0));
-    alone.healing(node).drivesChanged();
-    alone.healing(node).tick();
+    alone.repair.healing(node).copies().record(damaged, new CopyVerdict.Damaged(0));
+    alone.repair.healing(node).drivesChanged();
+    alone.repair.healing(node).tick();
 
-    alone.assertInPlace(blob);
+    alone.repair.assertInPlace(blob);
     assertEquals(Set.of(), node.disk.damaged);
-    assertEquals(Set.of(), alone.healing(node).copies().damaged());
+    assertEquals(Set.of(), alone.repair.healing(node).copies().damaged());
   }
 
   @Test
   void piecesWithoutADriveAreCountedButNotReadForAgainAndAgain() {
-    var blobs = Stream.generate(() -> cluster.store(1000, false)).limit(20).toList();
+    var blobs = Stream.generate(() -> cluster.repair.store(1000, false)).limit(20).toList();
     var node = nodes.getFirst();
     node.disk.drives = 1;
     blobs.forEach(blob -> node.disk.blobs.remove(blob.shard("4+2", 1).text()));
-    cluster.tickAfter(node, MINUTE);
-    assertEquals(0, cluster.calls("read"));
+    cluster.repair.tickAfter(node, MINUTE);
+    assertEquals(0, cluster.network.calls("read"));
 
-    cluster.memory.paths.clear();
-    cluster.list.entriesRead = 0;
+    cluster.network.paths.clear();
+    cluster.repair.list.entriesRead = 0;
     for (int minute = 0; minute < 3; minute++) {
-      cluster.tickAfter(node, MINUTE);
+      cluster.repair.tickAfter(node, MINUTE);
       assertEquals(20, progress(0).missing());
     }
-    assertEquals(List.of(), cluster.memory.paths);
-    assertEquals(0, cluster.list.entriesRead);
-    assertEquals(0, cluster.healing(node).backlog().blobsLeft());
+    assertEquals(List.of(), cluster.network.paths);
+    assertEquals(0, cluster.repair.list.entriesRead);
+    assertEquals(0, cluster.repair.healing(node).backlog().blobsLeft());
 
     node.disk.drives = 2;
-    cluster.tickAfter(node, Duration.ofSeconds(15));
-    blobs.forEach(cluster::assertInPlace);
+    cluster.repair.tickAfter(node, Duration.ofSeconds(15));
+    blobs.forEach(cluster.repair::assertInPlace);
     assertEquals(0, progress(0).missing());
   }
 
   @Test
   void copiesAreKeptAndRegainedWhileANodeIsAwayAndConvertedAfterwards() {
-    var blob = cluster.store(LENGTH, true);
+    var blob = cluster.repair.store(LENGTH, true);
     nodes.get(2).down = true;
     nodes.get(2).disk.blobs.clear();
     nodes.get(1).disk.blobs.clear();
-    cluster.settle();
+    cluster.repair.settle();
     assertEquals(
-        Set.copyOf(cluster.map(nodes.get(0)).copies(REGION, blob.id).subList(0, 2)),
-        cluster.held(blob));
+        Set.copyOf(nodes.get(0).map().copies(REGION, blob.id).subList(0, 2)),
+        cluster.held(blob.id));
     assertEquals(2, progress(1).missing());
 
     nodes.get(2).down = false;
-    cluster.settle();
-    cluster.assertInPlace(blob);
+    cluster.repair.settle();
+    cluster.repair.assertInPlace(blob);
   }
 
   @Test
   void newBlobIsConvertedWithoutAComparison() {
-    cluster.tick();
-    var blob = cluster.store(LENGTH, true);
-    cluster.list.catchUp();
-    nodes.forEach(node -> cluster.healing(node).applied(REGION, blob.id));
+    cluster.repair.tick();
+    var blob = cluster.repair.store(LENGTH, true);
+    cluster.repair.list.catchUp();
+    nodes.forEach(node -> cluster.repair.healing(node).applied(REGION, blob.id));
     cluster.pass(Duration.ofSeconds(6));
-    cluster.tick();
+    cluster.repair.tick();
 
-    assertTrue(cluster.held(blob).containsAll(cluster.map(nodes.get(0)).slots(REGION, blob.id)));
+    assertTrue(cluster.held(blob.id).containsAll(nodes.get(0).map().slots(REGION, blob.id)));
   }
 
   @Test
   void blobsWithTheFewestSpareShardsGoFirst() {
     cluster.layOut("012", "2+4", "011223");
-    var blobs = Stream.generate(() -> cluster.store(1000, false)).limit(4).toList();
+    var blobs = Stream.generate(() -> cluster.repair.store(1000, false)).limit(4).toList();
     nodes.get(0).disk.blobs.clear();
     for (int lost = 1; lost < 4; lost++) {
       for (var blob : blobs.subList(lost, 4)) {
         nodes.get((lost + 1) / 2).disk.blobs.remove(blob.shard("2+4", lost).text());
       }
     }
-    cluster.healing(nodes.get(0)).tick();
+    cluster.repair.healing(nodes.get(0)).tick();
 
     assertEquals(
         blobs.reversed().stream().map(blob -> blob.id).toList(),
-        cluster.memory.paths.stream()
-            .filter(path -> path.startsWith("/chunks/read"))
-            .map(path -> PieceId.blobOf(path.split("/", -1)[3]))
+        cluster.network.paths.stream()
+            .filter(path -> path.startsWith("read"))
+            .map(path -> PieceId.blobOf(path.split("/", -1)[1]))
             .distinct()
             .toList());
   }
 
   /** Converts a blob within the quiet period, so that it has copies and all shards. */
   private SampleBlob converted() {
-    var blob = cluster.store(LENGTH, true);
-    cluster.tick();
+    var blob = cluster.repair.store(LENGTH, true);
+    cluster.repair.tick();
     cluster.pass(Duration.ofSeconds(119));
-    cluster.tick();
-    assertEquals(9, cluster.held(blob).size());
+    cluster.repair.tick();
+    assertEquals(9, cluster.held(blob.id).size());
     return blob;
   }
 
@@ -187,43 +188,44 @@ final class LayoutRepairTest {
     var blob = converted();
     var shard = blob.shard("4+2", 5).text();
     nodes.get(2).disk.full = true;
-    cluster.healing(nodes.get(2)).copies().record(shard, new CopyVerdict.Damaged(0));
-    cluster.settle();
-    assertEquals(9, cluster.held(blob).size());
+    cluster.repair.healing(nodes.get(2)).copies().record(shard, new CopyVerdict.Damaged(0));
+    cluster.repair.settle();
+    assertEquals(9, cluster.held(blob.id).size());
 
     nodes.get(2).disk.full = false;
-    cluster.settle();
-    cluster.assertInPlace(blob);
+    cluster.repair.settle();
+    cluster.repair.assertInPlace(blob);
   }
 
   @Test
   void copyStaysWhileShardsDisagreeOnTheirSums() {
     var blob = converted();
     nodes.get(2).disk.sums.put(blob.shard("4+2", 5).text(), new ShardSums(LENGTH, new int[6]));
-    cluster.settle();
+    cluster.repair.settle();
 
-    assertEquals(9, cluster.held(blob).size());
+    assertEquals(9, cluster.held(blob.id).size());
   }
 
   @Test
   void copyStaysWhileANodeHasAnotherLayout() {
     var blob = converted();
     var coded = cluster.layout;
-    cluster.stale.put(nodes.get(2), cluster.layOut("012", "", ""));
+    cluster.layOut("012", "", "");
+    cluster.stale.put(nodes.get(2), cluster.map());
     cluster.layout = coded;
-    cluster.settle();
+    cluster.repair.settle();
 
-    assertEquals(9, cluster.held(blob).size());
+    assertEquals(9, cluster.held(blob.id).size());
   }
 
   @Test
   void nodeThatIsOutKeepsWhatItWillGetBack() {
-    var blob = cluster.store(LENGTH, false);
+    var blob = cluster.repair.store(LENGTH, false);
     cluster.out.add(nodes.get(0).member.nodeId());
     cluster.layOut("312", "4+2", "331122");
-    cluster.settle();
+    cluster.repair.settle();
 
-    assertEquals(8, cluster.held(blob).size());
+    assertEquals(8, cluster.held(blob.id).size());
   }
 
   @Test
@@ -231,77 +233,77 @@ final class LayoutRepairTest {
     var first = nodes.get(0);
     var second = nodes.get(1);
     var atFirst = cluster.layOut("0", "", "");
-    var blob = cluster.store(LENGTH, true);
+    var blob = cluster.repair.store(LENGTH, true);
     blob.put(second.disk, blob.copy(0));
     cluster.layOut("1", "", "");
-    cluster.tick();
+    cluster.repair.tick();
     cluster.pass(MINUTE.multipliedBy(3));
     var during = new AtomicInteger(-1);
     // The first has its answer and stands still, while the layout changes back and time passes.
-    cluster.answered =
+    cluster.network.answered =
         (node, name) -> {
-          cluster.answered = (_, _) -> {};
+          cluster.network.answered = (_, _) -> {};
           var own = cluster.layout;
           cluster.layout = Optional.of(atFirst);
-          cluster.tickAfter(second, MINUTE);
-          cluster.tickAfter(second, MINUTE.multipliedBy(3));
-          during.set(cluster.held(blob).size());
+          cluster.repair.tickAfter(second, MINUTE);
+          cluster.repair.tickAfter(second, MINUTE.multipliedBy(3));
+          during.set(cluster.held(blob.id).size());
           cluster.layout = own;
         };
-    cluster.healing(first).tick();
+    cluster.repair.healing(first).tick();
 
     assertEquals(2, during.get());
-    assertEquals(Set.of(new Slot(blob.copy(0), second.member.nodeId())), cluster.held(blob));
+    assertEquals(Set.of(new Slot(blob.copy(0), second.member.nodeId())), cluster.held(blob.id));
   }
 
   @Test
   void withoutALayoutAnEarlierReleaseConfirmsByWhatItHolds() {
     cluster.layout = Optional.empty();
-    var blob = cluster.store(LENGTH, true);
+    var blob = cluster.repair.store(LENGTH, true);
     var surplus =
         nodes.stream().filter(node -> node.disk.blobs.isEmpty()).findFirst().orElseThrow();
     nodes.forEach(node -> node.earlierRelease = node != surplus);
     blob.put(surplus.disk, blob.copy(0));
-    cluster.settle();
+    cluster.repair.settle();
 
-    cluster.assertInPlace(blob);
+    cluster.repair.assertInPlace(blob);
   }
 
   @Test
   void withoutALayoutANodeThatRefusesTheQuestionConfirmsNothing() {
     cluster.layout = Optional.empty();
-    var blob = cluster.store(LENGTH, true);
+    var blob = cluster.repair.store(LENGTH, true);
     var surplus =
         nodes.stream().filter(node -> node.disk.blobs.isEmpty()).findFirst().orElseThrow();
     nodes.forEach(node -> node.earlierRelease = node != surplus);
-    cluster.refusal = "too many calls";
+    cluster.network.refusal = "too many calls";
     blob.put(surplus.disk, blob.copy(0));
-    cluster.settle();
+    cluster.repair.settle();
 
-    assertTrue(cluster.held(blob).contains(new Slot(blob.copy(0), surplus.member.nodeId())));
+    assertTrue(cluster.held(blob.id).contains(new Slot(blob.copy(0), surplus.member.nodeId())));
   }
 
   @Test
   void nodeWhoseOnlyDriveHasAWriteFaultConfirmsNothing() {
     cluster.layout = Optional.empty();
-    var blob = cluster.store(LENGTH, true);
+    var blob = cluster.repair.store(LENGTH, true);
     var surplus =
         nodes.stream().filter(node -> node.disk.blobs.isEmpty()).findFirst().orElseThrow();
     nodes.forEach(node -> node.disk.writeFault = node != surplus);
     blob.put(surplus.disk, blob.copy(0));
-    cluster.settle();
-    assertTrue(cluster.held(blob).contains(new Slot(blob.copy(0), surplus.member.nodeId())));
+    cluster.repair.settle();
+    assertTrue(cluster.held(blob.id).contains(new Slot(blob.copy(0), surplus.member.nodeId())));
 
     nodes.forEach(node -> node.disk.writeFault = false);
-    cluster.settle();
-    cluster.assertInPlace(blob);
+    cluster.repair.settle();
+    cluster.repair.assertInPlace(blob);
   }
 
   @Test
   @Timeout(30)
   void knownDamageStartsNoFurtherRepair() throws InterruptedException {
     var node = nodes.getFirst();
-    var shard = cluster.store(LENGTH, false).shard("4+2", 0).text();
+    var shard = cluster.repair.store(LENGTH, false).shard("4+2", 0).text();
     node.disk.damaged.add(shard);
     var reports = new AtomicInteger();
     try (var copies = new LocalCopies(node.disk, Optional.empty(), new Workers())) {
@@ -327,22 +329,22 @@ final class LayoutRepairTest {
 
   @Test
   void lostBlobsCountOnceAndDoNotKeepANodeFromLeaving() {
-    var remains = cluster.store(LENGTH, false);
-    var damaged = cluster.store(LENGTH, false);
+    var remains = cluster.repair.store(LENGTH, false);
+    var damaged = cluster.repair.store(LENGTH, false);
     nodes.get(1).disk.blobs.clear();
     nodes.get(2).disk.blobs.clear();
     var leaving = nodes.getFirst();
     var shard = damaged.shard("4+2", 0).text();
     leaving.disk.damaged.add(shard);
     SampleBlob.falsify(leaving.disk, damaged.shard("4+2", 0));
-    cluster.healing(leaving).copies().record(shard, new CopyVerdict.Damaged(0));
+    cluster.repair.healing(leaving).copies().record(shard, new CopyVerdict.Damaged(0));
     remains.put(leaving.disk, remains.shard("2+1", 0));
 
     leaving.state(Member.State.LEAVING);
     assertEquals(5, unmoved(0), "the layout has not followed yet");
     cluster.layOut("312", "4+2", "331122");
     assertEquals(3, unmoved(0));
-    cluster.settle();
+    cluster.repair.settle();
 
     assertEquals(0, unmoved(0));
     remains.assertHeld(nodes.get(3).disk, remains.shard("4+2", 0));
@@ -356,27 +358,27 @@ final class LayoutRepairTest {
 
   @Test
   void quarantineTakesAllPiecesAndCountsBlobs() {
-    var alone = new RepairedCluster(1, 1);
+    var alone = new MemoryCluster(1, 1);
     var node = alone.nodes.getFirst();
     node.disk.drives = 11;
     alone.layOut("0", "8+3", "0".repeat(11));
-    var blobs = Stream.generate(() -> alone.store(100, false)).limit(20).toList();
-    alone.rows.remove(blobs.getFirst().id);
+    var blobs = Stream.generate(() -> alone.repair.store(100, false)).limit(20).toList();
+    alone.repair.rows.remove(blobs.getFirst().id);
     Stream.of(20, 20, 25 * 60, 20)
-        .forEach(minutes -> alone.tickAfter(node, Duration.ofMinutes(minutes)));
-    assertEquals(Set.of(), alone.held(blobs.getFirst()));
+        .forEach(minutes -> alone.repair.tickAfter(node, Duration.ofMinutes(minutes)));
+    assertEquals(Set.of(), alone.held(blobs.getFirst().id));
 
-    alone.rows.clear();
+    alone.repair.rows.clear();
     Stream.of(61, 20, 25 * 60, 20)
-        .forEach(minutes -> alone.tickAfter(node, Duration.ofMinutes(minutes)));
-    assertEquals(new Quarantine.State(19, true), alone.quarantine(node).state());
+        .forEach(minutes -> alone.repair.tickAfter(node, Duration.ofMinutes(minutes)));
+    assertEquals(new Quarantine.State(19, true), alone.repair.quarantine(node).state());
     assertEquals(19 * 11, node.disk.blobs.size());
   }
 
   @Test
   void scrubReadsAllPiecesOfSeveralDrives() throws InterruptedException {
     var disk = nodes.getFirst().disk;
-    var blobs = Stream.generate(() -> cluster.store(100, false)).limit(150).toList();
+    var blobs = Stream.generate(() -> cluster.repair.store(100, false)).limit(150).toList();
     var damaged =
         blobs.stream().map(blob -> blob.shard("4+2", 1).text()).collect(Collectors.toSet());
     disk.damaged.addAll(damaged);
@@ -400,7 +402,7 @@ final class LayoutRepairTest {
         new RepairHandler(
             nodes.get(0).disk,
             ClusterView.hashed(nodes.get(0)),
-            cluster.healing(nodes.get(0)).copies());
+            cluster.repair.healing(nodes.get(0)).copies());
     var piece = "03" + "0".repeat(30);
     for (var body :
         List.of(
@@ -422,8 +424,8 @@ final class LayoutRepairTest {
   void nodeWithAViolationDeletesNoSurplus() {
     var blob = converted();
     var _ = nodes.getFirst().disk.violations().report(Invariant.SURPLUS_IS_REPLACED, "a test");
-    cluster.settle();
-    assertEquals(7, cluster.held(blob).size());
+    cluster.repair.settle();
+    assertEquals(7, cluster.held(blob.id).size());
     assertEquals(0, progress(0).deleted());
   }
 
@@ -431,7 +433,7 @@ final class LayoutRepairTest {
   void damageThatTheFullListCannotTakeIsNotConfirmed() {
     var blob = converted();
     var shard = blob.shard("4+2", 5).text();
-    var copies = cluster.healing(nodes.get(2)).copies();
+    var copies = cluster.repair.healing(nodes.get(2)).copies();
     nodes.get(2).disk.full = true;
     nodes.get(2).disk.damaged.add(shard);
 
@@ -441,21 +443,21 @@ final class LayoutRepairTest {
     copies.record(shard, new CopyVerdict.Damaged(0));
     others.forEach(copies::forget);
 
-    cluster.tickAfter(nodes.getFirst(), MINUTE);
-    assertEquals(9, cluster.held(blob).size());
+    cluster.repair.tickAfter(nodes.getFirst(), MINUTE);
+    assertEquals(9, cluster.held(blob.id).size());
     nodes.get(2).disk.full = false;
     nodes.get(2).disk.damaged.clear();
-    cluster.settle();
-    assertEquals(6, cluster.held(blob).size(), "sound pieces are still confirmed");
+    cluster.repair.settle();
+    assertEquals(6, cluster.held(blob.id).size(), "sound pieces are still confirmed");
   }
 
   @Test
   void lostBlobIsLoggedOnce() {
-    var blob = cluster.store(LENGTH, false);
+    var blob = cluster.repair.store(LENGTH, false);
     var node = nodes.getFirst();
     nodes.get(1).disk.blobs.clear();
     node.disk.blobs.clear();
-    cluster.list.catchUp();
+    cluster.repair.list.catchUp();
     var log = (Logger) LoggerFactory.getLogger(Outcomes.class);
     var logged = new ListAppender<ILoggingEvent>();
     logged.start();
@@ -463,11 +465,12 @@ final class LayoutRepairTest {
     try {
       // A shard that has lost its footer counts as both missing and damaged.
       cluster
+          .repair
           .healing(node)
           .copies()
           .record(blob.shard("4+2", 1).text(), new CopyVerdict.Damaged(0));
       for (int round = 0; round < 5; round++) {
-        cluster.tickAfter(node, MINUTE);
+        cluster.repair.tickAfter(node, MINUTE);
       }
     } finally {
       log.detachAppender(logged);

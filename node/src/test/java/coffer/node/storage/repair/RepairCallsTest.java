@@ -7,9 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import coffer.node.peer.FakePeerCalls;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.placement.ClusterView;
-import coffer.node.storage.replica.MemoryCluster;
+import coffer.node.storage.MemoryCluster;
 import coffer.node.storage.replica.Pieces;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -18,7 +17,7 @@ import org.junit.jupiter.api.Test;
 final class RepairCallsTest {
   @Test
   void slowNodeIsNotTakenForOneWithoutDrives() {
-    var cluster = new MemoryCluster(1, 2, Clock.systemUTC());
+    var cluster = new MemoryCluster(1, 2);
     var self = cluster.nodes.getFirst();
     var slow = cluster.nodes.getLast();
     var view = ClusterView.hashed(self);
@@ -32,9 +31,9 @@ final class RepairCallsTest {
     var calls =
         new RepairCalls(afterTenSeconds, pieces, view, new RepairHandler(self.disk, view, null));
 
-    slow.stopped = true;
+    slow.hangs = _ -> true;
     var _ = pieces.at(slow.member, List.of("03" + "0".repeat(30)));
-    slow.held.forEach(Runnable::run);
+    slow.timeOut();
     assertFalse(pieces.usable(slow.member), "a call for chunks has timed out");
     assertEquals(3, calls.drives().writable(slow.member.nodeId()));
   }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import coffer.node.peer.placement.ClusterMap;
-import coffer.node.storage.replica.MemoryCluster;
+import coffer.node.storage.MemoryCluster;
 import coffer.worker.Workers;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,14 +23,14 @@ import org.junit.jupiter.api.io.TempDir;
 final class RepairCountsTest {
   private static final String BLOB = "01" + "7".repeat(30);
 
-  private final RepairedCluster cluster = new RepairedCluster(1, 2);
+  private final MemoryCluster cluster = new MemoryCluster(1, 2);
   private final MemoryCluster.Node node = cluster.nodes.getFirst();
   private final MemoryCluster.Node other = cluster.nodes.getLast();
-  private final Healing healing = cluster.healing(node);
+  private final Healing healing = cluster.repair.healing(node);
 
   @Test
   void copyThatAFullDiskRefusesStaysMissing() {
-    cluster.rows.add(BLOB);
+    cluster.repair.rows.add(BLOB);
     other.disk.blobs.put(BLOB, List.of(new byte[100]));
     node.disk.full = true;
     healing.suspect(BLOB, other.member.nodeId());
@@ -40,13 +40,13 @@ final class RepairCountsTest {
     assertEquals(1, healing.progress().missing());
 
     node.disk.full = false;
-    cluster.tickAfter(node, Duration.ofSeconds(15));
+    cluster.repair.tickAfter(node, Duration.ofSeconds(15));
     assertEquals(0, healing.progress().missing());
   }
 
   @Test
   void blobThatItsRepairIsWritingCountsOnce() {
-    cluster.rows.add(BLOB);
+    cluster.repair.rows.add(BLOB);
     other.down = true;
     healing.suspect(BLOB, other.member.nodeId());
     node.disk.open.add(BLOB);
@@ -56,11 +56,11 @@ final class RepairCountsTest {
 
   @Test
   void lostBlobCountsOnce() {
-    cluster.rows.add(BLOB);
+    cluster.repair.rows.add(BLOB);
     node.disk.blobs.put(BLOB, List.of(new byte[100]));
     for (int scrub = 0; scrub < 3; scrub++) {
       healing.copies().record(BLOB, new CopyVerdict.Damaged(0));
-      cluster.tickAfter(node, Duration.ofMinutes(1));
+      cluster.repair.tickAfter(node, Duration.ofMinutes(1));
     }
     assertEquals(1, healing.progress().lost());
     assertEquals(0, healing.progress().missing());
@@ -69,17 +69,17 @@ final class RepairCountsTest {
   @Test
   void moreBlobsThanHaveNamesAreCountedOnceInEachComparison() {
     int count = Shortfall.NAMED_MAX + 700;
-    var blobs = cluster.store(count);
+    var blobs = cluster.repair.store(count);
     node.disk.blobs.clear();
     node.disk.full = true;
     blobs.subList(0, 600).forEach(other.disk.blobs::remove);
     for (int comparison = 0; comparison < 2; comparison++) {
-      cluster.tickAfter(node, Duration.ofMinutes(1));
+      cluster.repair.tickAfter(node, Duration.ofMinutes(1));
       assertEquals(count - 600, healing.progress().missing());
       assertEquals(600, healing.progress().lost());
     }
-    cluster.rows.clear();
-    cluster.tickAfter(node, Duration.ofMinutes(1));
+    cluster.repair.rows.clear();
+    cluster.repair.tickAfter(node, Duration.ofMinutes(1));
     assertEquals(0, healing.progress().missing() + healing.progress().lost());
   }
 

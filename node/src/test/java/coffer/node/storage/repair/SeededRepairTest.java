@@ -6,8 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.node.peer.placement.Code;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Slot;
+import coffer.node.storage.MemoryCluster;
+import coffer.node.storage.MemoryCluster.Node;
 import coffer.node.storage.rebuild.SampleBlob;
-import coffer.node.storage.replica.MemoryCluster.Node;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,7 +33,7 @@ final class SeededRepairTest {
   private static final int SURVIVED = 2;
   private static final int STEPS = Integer.getInteger("repair.steps", 250);
 
-  private final RepairedCluster cluster = new RepairedCluster(1, NODES);
+  private final MemoryCluster cluster = new MemoryCluster(1, NODES);
   private final List<SampleBlob> blobs = new ArrayList<>();
   private final Set<Node> working = new HashSet<>();
   private Random random = new Random(0);
@@ -49,9 +50,9 @@ final class SeededRepairTest {
   void noDeletionCostsRedundancyAndAllEndsInPlace(int seed) {
     random = new Random(seed);
     changeLayout();
-    IntStream.range(0, 8).forEach(at -> blobs.add(cluster.store(140_000, at % 2 == 0)));
+    IntStream.range(0, 8).forEach(at -> blobs.add(cluster.repair.store(140_000, at % 2 == 0)));
     blobs.forEach(blob -> owed.put(blob, SURVIVED));
-    cluster.answered =
+    cluster.network.answered =
         (node, name) -> {
           while (name.equals(RepairHandler.CONFIRM)
               && working.size() < 3
@@ -63,21 +64,22 @@ final class SeededRepairTest {
       step(true);
     }
 
-    cluster.answered = (_, _) -> {};
+    cluster.network.answered = (_, _) -> {};
     cluster.stale.clear();
     cluster.nodes.forEach(node -> node.down = false);
     cluster.pass(Duration.ofMinutes(10));
-    cluster.settle();
-    cluster.settle();
-    blobs.forEach(cluster::assertInPlace);
+    cluster.repair.settle();
+    cluster.repair.settle();
+    blobs.forEach(cluster.repair::assertInPlace);
     assertTrue(
-        cluster.nodes.stream().anyMatch(node -> cluster.healing(node).progress().deleted() > 0));
+        cluster.nodes.stream()
+            .anyMatch(node -> cluster.repair.healing(node).progress().deleted() > 0));
   }
 
   @Test
   void checkNoticesADeletionThatCostsRedundancy() {
     cluster.layOut("012", "2+2", "0123");
-    var blob = cluster.store(1000, false);
+    var blob = cluster.repair.store(1000, false);
     owed.put(blob, SURVIVED);
     check();
     cluster.nodes.get(3).disk.blobs.clear();
@@ -99,12 +101,12 @@ final class SeededRepairTest {
     } else if (choice < 10) {
       cluster.nodes.forEach(any -> any.down = any == node && choice == 8);
     } else if (choice == 10 && !working.contains(node)) {
-      cluster.restart(node);
+      cluster.repair.restart(node);
     } else if (choice == 11 && losses && owed.values().stream().allMatch(nodes -> nodes > 0)) {
       node.disk.blobs.keySet().removeIf(piece -> (piece.hashCode() & 3) != 0);
       owed.replaceAll((blob, _) -> survives(blob));
     } else if (!node.down && working.add(node)) {
-      cluster.tickAfter(node, Duration.ofSeconds(random.nextInt(90)));
+      cluster.repair.tickAfter(node, Duration.ofSeconds(random.nextInt(90)));
       working.remove(node);
     }
     check();
@@ -112,11 +114,11 @@ final class SeededRepairTest {
 
   /** Some nodes learn of it later. */
   private void changeLayout() {
-    cluster.layout.ifPresent(
-        before ->
-            cluster.nodes.stream()
-                .filter(any -> random.nextBoolean())
-                .forEach(node -> cluster.stale.putIfAbsent(node, before)));
+    if (cluster.layout.isPresent()) {
+      cluster.nodes.stream()
+          .filter(any -> random.nextBoolean())
+          .forEach(node -> cluster.stale.putIfAbsent(node, cluster.map()));
+    }
     var code = List.of("", "2+2", "2+2", "2+3", "2+3", "4+2").get(random.nextInt(6));
     cluster.layOut(someNodes(3), code, code.isEmpty() ? "" : someNodes(Code.parse(code).width()));
   }
@@ -131,14 +133,15 @@ final class SeededRepairTest {
     owed.replaceAll(
         (blob, before) -> {
           int now = survives(blob);
-          assertTrue(now >= before, () -> "survived " + before + " nodes: " + cluster.held(blob));
+          assertTrue(
+              now >= before, () -> "survived " + before + " nodes: " + cluster.held(blob.id));
           return now;
         });
   }
 
   /** The number of any nodes that the blob can lose, up to {@link #SURVIVED}. */
   private int survives(SampleBlob blob) {
-    var held = cluster.held(blob);
+    var held = cluster.held(blob.id);
     var ids = cluster.nodes.stream().map(node -> node.member.nodeId()).toList();
     int survived = isReadable(held, "", "") ? SURVIVED : -1;
     for (var one : ids) {

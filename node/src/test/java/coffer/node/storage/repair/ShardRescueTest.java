@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import coffer.node.storage.BlobStore;
+import coffer.node.storage.MemoryCluster;
 import coffer.node.storage.MemoryLocalBlobs;
 import coffer.node.storage.rebuild.SampleBlob;
 import java.time.Duration;
@@ -17,14 +18,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests of the repair of blobs that depend on a shard whose footer or padding is damaged. */
 final class ShardRescueTest {
-  private final RepairedCluster cluster = new RepairedCluster(1, 3);
+  private final MemoryCluster cluster = new MemoryCluster(1, 3);
   private SampleBlob blob;
 
   @BeforeEach
   void storeTwoStripes() {
     cluster.nodes.forEach(node -> node.disk.drives = 2);
     cluster.layOut("012", "4+2", "001122");
-    blob = cluster.store(4 * BlobStore.CHUNK_BYTES + 100_000, false);
+    blob = cluster.repair.store(4 * BlobStore.CHUNK_BYTES + 100_000, false);
   }
 
   private MemoryLocalBlobs disk(int shard) {
@@ -49,9 +50,9 @@ final class ShardRescueTest {
     lose((shard + 1) % 6);
     lose((shard + 2) % 6);
     loseFooter(shard);
-    cluster.settle();
-    cluster.assertInPlace(blob);
-    cluster.nodes.forEach(node -> assertEquals(0, cluster.healing(node).progress().lost()));
+    cluster.repair.settle();
+    cluster.repair.assertInPlace(blob);
+    cluster.nodes.forEach(node -> assertEquals(0, cluster.repair.healing(node).progress().lost()));
   }
 
   /** The last stripe has data only in shards 0 and 1, and 1 ends with padding. */
@@ -65,14 +66,15 @@ final class ShardRescueTest {
     if (withFooter) {
       disk(shard).damagedChunks.put(id(shard), 1);
       cluster
+          .repair
           .healing(cluster.nodes.get(shard / 2))
           .copies()
           .record(id(shard), new CopyVerdict.Damaged(1));
     } else {
       loseFooter(shard);
     }
-    cluster.settle();
-    cluster.assertInPlace(blob);
+    cluster.repair.settle();
+    cluster.repair.assertInPlace(blob);
   }
 
   @Test
@@ -82,8 +84,8 @@ final class ShardRescueTest {
     var cells = disk(1).blobs.remove(id(1));
     var cut = Arrays.copyOf(cells.getLast(), cells.getLast().length - 9000);
     disk(1).footerless.put(id(1), List.of(cells.getFirst(), cut));
-    cluster.settle();
-    cluster.assertInPlace(blob);
+    cluster.repair.settle();
+    cluster.repair.assertInPlace(blob);
   }
 
   @Test
@@ -93,11 +95,11 @@ final class ShardRescueTest {
     loseFooter(2);
     var cell = disk(2).footerless.get(id(2)).getFirst();
     cell[7] ^= 1;
-    cluster.settle();
+    cluster.repair.settle();
     cell[7] ^= 1;
     cluster.pass(Duration.ofHours(1));
-    cluster.settle();
-    cluster.assertInPlace(blob);
+    cluster.repair.settle();
+    cluster.repair.assertInPlace(blob);
   }
 
   @Test
@@ -105,8 +107,8 @@ final class ShardRescueTest {
     for (int shard = 1; shard < 6; shard++) {
       loseFooter(shard);
     }
-    cluster.settle();
-    cluster.assertInPlace(blob);
+    cluster.repair.settle();
+    cluster.repair.assertInPlace(blob);
   }
 
   @Test
@@ -115,11 +117,11 @@ final class ShardRescueTest {
     lose(1);
     SampleBlob.falsify(disk(2), blob.shard("4+2", 2));
     loseFooter(2);
-    cluster.settle();
+    cluster.repair.settle();
     assertFalse(disk(2).blobs.containsKey(id(2)));
-    assertEquals(1, cluster.healing(cluster.nodes.get(1)).progress().lost());
+    assertEquals(1, cluster.repair.healing(cluster.nodes.get(1)).progress().lost());
     int reads = disk(2).footerlessReads.get();
-    cluster.settle();
+    cluster.repair.settle();
     assertEquals(reads, disk(2).footerlessReads.get());
   }
 
@@ -128,7 +130,7 @@ final class ShardRescueTest {
     lose(3);
     SampleBlob.falsify(disk(2), blob.shard("4+2", 2));
     loseFooter(2);
-    cluster.settle();
-    cluster.assertInPlace(blob);
+    cluster.repair.settle();
+    cluster.repair.assertInPlace(blob);
   }
 }

@@ -10,10 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Scope;
 import coffer.node.storage.BlobStore;
+import coffer.node.storage.MemoryCluster;
 import coffer.node.storage.StoredRange;
 import coffer.store.Failure;
 import coffer.store.StoreException;
-import java.time.Clock;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -24,15 +24,15 @@ import org.junit.jupiter.api.Test;
 final class ReplicationTest {
   private static final Scope REGION = new Scope.Region();
   private static final int CHUNK = BlobStore.CHUNK_BYTES;
-  private final MemoryCluster cluster = new MemoryCluster(3, 2, Clock.systemUTC());
+  private final MemoryCluster cluster = new MemoryCluster(3, 2);
   private final MemoryCluster.Node gateway = cluster.nodes.getFirst();
 
   @Test
   void singleChunkBlobNeedsOneCallPerReplica() {
     var blob = write(70_000, 1);
     assertEquals(targets(blob), holders(blob));
-    assertTrue(cluster.paths.size() <= 3);
-    cluster.paths.forEach(path -> assertTrue(path.endsWith("/0?bytes=70000&last"), path));
+    assertTrue(cluster.network.paths.size() <= 3);
+    cluster.network.paths.forEach(path -> assertTrue(path.endsWith("/0?bytes=70000&last"), path));
   }
 
   @Test
@@ -84,22 +84,21 @@ final class ReplicationTest {
   @Test
   void pausedNodeDoesNotDelayWrite() {
     var stopped = cluster.nodes.get(3);
-    stopped.stopped = true;
+    stopped.hangs = _ -> true;
     for (int number = 0; number < 20; number++) {
       assertTrue(holders(write(100, number)).size() >= 2);
     }
-    stopped.held.forEach(Runnable::run);
-    cluster.paths.clear();
-    stopped.held.clear();
+    stopped.timeOut();
+    cluster.network.paths.clear();
     for (int number = 0; number < 20; number++) {
       assertEquals(3, holders(write(100, number)).size());
     }
-    assertEquals(0, stopped.held.size(), "it is passed over for a while");
+    assertEquals(0, stopped.hanging.size(), "it is passed over for a while");
   }
 
   @Test
   void writeFailsWithoutQuorumOfZones() {
-    cluster.nodes.subList(2, 6).forEach(node -> node.down = true);
+    cluster.nodes.forEach(node -> node.down = !node.member.zone().equals(gateway.member.zone()));
     var blob = gateway.blobs.begin(REGION, OptionalLong.of(100));
     assertEquals(Failure.UNAVAILABLE, refused(blob.append(new byte[100], 100)));
     assertEquals(Failure.UNAVAILABLE, refused(blob.finish()));
@@ -141,14 +140,14 @@ final class ReplicationTest {
 
   @Test
   void standaloneNodeMakesNoCalls() {
-    var lone = new MemoryCluster(1, 1, Clock.systemUTC());
+    var lone = new MemoryCluster(1, 1);
     var node = lone.nodes.getFirst();
     var blob = node.blobs.begin(REGION, OptionalLong.of(100));
     get(blob.append(bytes(100, 1), 100));
     get(blob.finish());
     var reader = node.blobs.open(REGION, blob.blobId(), 100);
     assertArrayEquals(bytes(100, 1), get(reader.read(0, new StoredRange(0, 100))).bytes());
-    assertEquals(List.of(), lone.paths);
+    assertEquals(List.of(), lone.network.paths);
   }
 
   private String write(int length, int content) {

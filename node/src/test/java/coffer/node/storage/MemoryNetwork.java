@@ -1,0 +1,129 @@
+package coffer.node.storage;
+
+import coffer.node.peer.FakePeerCalls;
+import coffer.node.peer.Member;
+import coffer.node.peer.PeerException;
+import coffer.node.peer.PeerHandler;
+import coffer.node.peer.PeerStream;
+import coffer.node.peer.tls.NodeName;
+import coffer.node.storage.MemoryCluster.Node;
+import coffer.node.storage.replica.ChunkHandler;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+
+/** The calls between the nodes of a {@link MemoryCluster}. They run on the caller's thread. */
+public final class MemoryNetwork implements FakePeerCalls {
+  static final String CHUNKS = "/" + ChunkHandler.PREFIX;
+
+  /** The calls for chunks so far, without their prefix. */
+  public final List<String> paths = new ArrayList<>();
+
+  /** Gets the node and the path of each call, before the call is carried out. */
+  public BiConsumer<Node, String> beforeCall = (_, _) -> {};
+
+  /** The same after the answer has been made, but before the caller gets it. */
+  public BiConsumer<Node, String> answered = (_, _) -> {};
+
+  /** The text with which nodes of an earlier release refuse the calls that they do not serve. */
+  public String refusal = "no handler for this path";
+
+  private final MemoryCluster cluster;
+
+  MemoryNetwork(MemoryCluster cluster) {
+    this.cluster = cluster;
+  }
+
+  /** Returns the number of {@link #paths} that begin so. */
+  public long calls(String prefix) {
+    return paths.stream().filter(path -> path.startsWith(prefix)).count();
+  }
+
+  @Override
+  public boolean reachable(Member member) {
+    return !cluster.node(member.nodeId()).silent;
+  }
+
+  @Override
+  public CompletionStage<byte[]> call(Member to, String path, byte[] body, Duration timeout) {
+    record(path);
+    return deliver(to, path, body);
+  }
+
+  /** A stream's calls are recorded when they are made, although each waits for the one before. */
+  @Override
+  public PeerStream stream(Member to) {
+    FakePeerCalls unrecorded = (_, path, body, _) -> deliver(to, path, body);
+    var inTurn = unrecorded.stream(to);
+    return (path, body, timeout, array) -> {
+      record(path);
+      return inTurn.call(path, body, timeout, array);
+    };
+  }
+
+  private void record(String path) {
+    if (path.startsWith(CHUNKS)) {
+      paths.add(path.substring(CHUNKS.length()));
+    }
+  }
+
+  private CompletionStage<byte[]> deliver(Member to, String whole, byte[] body) {
+    var node = cluster.node(to.nodeId());
+    var prefix = whole.substring(0, whole.indexOf('/', 1) + 1);
+    var path = whole.substring(prefix.length());
+    beforeCall.accept(node, path);
+    var failure = failure(node, prefix, path);
+    if (failure.isPresent()) {
+      return CompletableFuture.failedFuture(failure.get());
+    }
+    var turn = new CompletableFuture<Void>();
+    if (node.hangs.test(path)) {
+      node.hanging.add(turn);
+    } else {
+      turn.complete(null);
+    }
+    // The body is read only in the call's turn, as by a slow connection.
+    var caller = new NodeName("c", "z", "n");
+    var answer =
+        turn.thenCompose(
+                _ ->
+                    node.handlers
+                        .get(prefix)
+                        .handle(new PeerHandler.Call(caller, path, body.clone())))
+            .thenApply(MemoryNetwork::body);
+    answered.accept(node, path);
+    return answer;
+  }
+
+  private Optional<PeerException> failure(Node node, String prefix, String path) {
+    if (node.down) {
+      return Optional.of(new PeerException(PeerException.Kind.UNREACHED, 0, "down"));
+    }
+    if (!node.handlers.containsKey(prefix) || (node.earlierRelease && !prefix.equals(CHUNKS))) {
+      return Optional.of(refused(503, refusal));
+    }
+    if (node.unknown.test(path)) {
+      return Optional.of(refused(400, "malformed"));
+    }
+    if (node.busy.test(path)) {
+      return Optional.of(refused(429, "refused"));
+    }
+    return node.refuses.test(path) ? Optional.of(refused(503, "storage")) : Optional.empty();
+  }
+
+  private static byte[] body(PeerHandler.Answer answer) {
+    return switch (answer) {
+      case PeerHandler.Answer.Whole(var bytes) -> bytes;
+      case PeerHandler.Answer.Refused(var status, var message) -> throw refused(status, message);
+      case PeerHandler.Answer.Streamed _ -> throw new IllegalStateException("a streamed answer");
+    };
+  }
+
+  private static PeerException refused(int status, String message) {
+    return new PeerException(PeerException.Kind.REFUSED, status, message);
+  }
+}
