@@ -15,5 +15,7 @@ public enum Invariant {
   /** A piece moves to a drive that has neither that piece nor a sibling. */
   MOVE_KEEPS_SIBLINGS_APART,
   /** Only the holder of a piece's claim deletes its duplicates, and never on the claimed drive. */
-  MOVE_KEEPS_PIECE
+  MOVE_KEEPS_PIECE,
+  /** No blob is still read from a journal file or table that is deleted. */
+  SHARED_FILE_IS_REPLACED
 }

@@ -6,6 +6,7 @@ import coffer.node.runtime.DiskErrors;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
+import coffer.node.storage.Violations;
 import coffer.node.storage.file.BlobFiles;
 import coffer.node.storage.file.NewBlobFile;
 import coffer.node.storage.file.WriteMode;
@@ -67,7 +68,8 @@ final class ChunkStore implements AutoCloseable {
   /** Through the page cache until the disk is known. */
   private volatile WriteMode writeMode = WriteMode.CACHED;
 
-  private ChunkStore(Path folder, int drives, Clock clock, boolean raisesFormat)
+  private ChunkStore(
+      Path folder, int drives, Clock clock, boolean raisesFormat, Violations violations)
       throws IOException, RocksDBException {
     this.folder = folder;
     this.pending = folder.resolve("pending");
@@ -85,7 +87,7 @@ final class ChunkStore implements AutoCloseable {
     }
     this.shelved = new ShelvedBlobs(files);
     this.catalogue = new StoredCatalogue(this, contents.database().catalogue(), clock);
-    this.mover = new JournalMover(this, pending, setAside);
+    this.mover = new JournalMover(this, pending, setAside, new SharedFileChecks(violations));
     Thread.ofPlatform().name("coffer-write-trial").daemon().start(this::learnWriteMode);
     if (isWritable()) {
       moveSoon();
@@ -111,24 +113,25 @@ final class ChunkStore implements AutoCloseable {
    * cannot be written opens for reading, until {@link #maintain} has recovered it.
    */
   static ChunkStore open(Path folder, Clock clock) {
-    return openAmong(1, folder, clock);
+    return openAmong(1, folder, clock, new Violations());
   }
 
   /** As {@link #open}, with the share of memory that one of so many drives has. */
-  static ChunkStore openAmong(int drives, Path folder, Clock clock) {
-    return open(drives, folder, clock, true);
+  static ChunkStore openAmong(int drives, Path folder, Clock clock, Violations violations) {
+    return open(drives, folder, clock, true, violations);
   }
 
   /** As {@link #open}, but the release that wrote the store can still open it afterwards. */
   static ChunkStore openToRead(Path folder, Clock clock) {
-    return open(1, folder, clock, false);
+    return open(1, folder, clock, false, new Violations());
   }
 
-  private static ChunkStore open(int drives, Path folder, Clock clock, boolean raisesFormat) {
+  private static ChunkStore open(
+      int drives, Path folder, Clock clock, boolean raisesFormat, Violations violations) {
     try {
       StoreFormat.requireKnown(folder);
       DurableFile.createFolders(folder);
-      return new ChunkStore(folder, drives, clock, raisesFormat);
+      return new ChunkStore(folder, drives, clock, raisesFormat, violations);
     } catch (RocksDBException failed) {
       throw new ChunkStoreException(
           ChunkStoreException.of(failed).kind(),

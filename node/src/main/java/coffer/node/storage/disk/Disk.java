@@ -13,6 +13,7 @@ import coffer.node.storage.ChunkStoreException.Kind;
 import coffer.node.storage.ReadTarget;
 import coffer.node.storage.ShardSums;
 import coffer.node.storage.StoredRange;
+import coffer.node.storage.Violations;
 import coffer.node.storage.disk.DiskTask.Priority;
 import coffer.node.storage.file.WriteMode;
 import coffer.worker.Worker;
@@ -89,13 +90,22 @@ public final class Disk implements LocalBlobs, AutoCloseable {
    * @throws ChunkStoreException when the store cannot even be opened for reading
    */
   public static Disk open(Path folder, Clock clock, ActorSystem<?> system, Workers workers) {
-    return openAmong(1, folder, clock, system, workers);
+    return openAmong(1, folder, clock, system, workers, new Violations());
   }
 
-  /** As {@link #open}, with the share of memory and threads that one of so many drives has. */
+  /**
+   * As {@link #open}, with the share of memory and threads that one of so many drives has.
+   *
+   * @param violations the node's record, which its status shows
+   */
   public static Disk openAmong(
-      int drives, Path folder, Clock clock, ActorSystem<?> system, Workers workers) {
-    var store = ChunkStore.openAmong(drives, folder, clock);
+      int drives,
+      Path folder,
+      Clock clock,
+      ActorSystem<?> system,
+      Workers workers,
+      Violations violations) {
+    var store = ChunkStore.openAmong(drives, folder, clock, violations);
     try {
       return new Disk(store, new StorageClient(store, drives, system), folder, workers);
     } catch (IllegalStateException terminating) {

@@ -36,6 +36,7 @@ final class JournalMover implements AutoCloseable {
 
   private final ChunkStore store;
   private final SetAsideFiles setAside;
+  private final SharedFileChecks checks;
   private final Path pending;
 
   private final AtomicBoolean due = new AtomicBoolean();
@@ -56,12 +57,13 @@ final class JournalMover implements AutoCloseable {
   /**
    * @param pending the folder for table files before they are ingested
    */
-  JournalMover(ChunkStore store, Path pending, SetAsideFiles setAside) {
+  JournalMover(ChunkStore store, Path pending, SetAsideFiles setAside, SharedFileChecks checks) {
+    this.checks = checks;
     this.setAside = setAside;
     this.store = store;
     this.packed = store.packed();
     this.pending = pending;
-    this.compaction = new TableCompaction(packed);
+    this.compaction = new TableCompaction(packed, checks);
   }
 
   /** Makes the thread look for work. What fails is retried at the next call. */
@@ -105,7 +107,7 @@ final class JournalMover implements AutoCloseable {
 
   private void restart() {
     packed = store.packed();
-    compaction = new TableCompaction(packed);
+    compaction = new TableCompaction(packed, checks);
     unfinished = null;
     for (int files = store.use(_ -> packed.startEmptyFile()); files > 0; files--) {
       store.use(this::moveOne);
@@ -160,6 +162,7 @@ final class JournalMover implements AutoCloseable {
     var lost = move.lost();
     packed.pace().inSteps(move.blobs(), some -> packed.settle(db, number, some, lost));
     db.sync();
+    checks.beforeRetiring(packed, number);
     var unreadable = packed.unreadableFile(number);
     if (unreadable.isPresent()) {
       setAside.add(unreadable.get());

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,6 +42,7 @@ final class TableCompaction {
   private static final long DONE = -1;
 
   private final PackedBlobs blobs;
+  private final SharedFileChecks checks;
   private final Deque<List<Long>> chosen = new ArrayDeque<>();
 
   /** The table at which the search for garbage goes on. */
@@ -49,10 +51,14 @@ final class TableCompaction {
   /** Whether room was scarce when the search began. */
   private boolean thorough;
 
-  /** Tables with damaged bytes; they are kept, since reads must report the damage. */
-  private final Set<Long> damaged = new HashSet<>();
+  /**
+   * Tables that stay: those with damaged bytes, since reads must report the damage, and those that
+   * have failed their check.
+   */
+  private final Set<Long> kept = new HashSet<>();
 
-  TableCompaction(PackedBlobs blobs) {
+  TableCompaction(PackedBlobs blobs, SharedFileChecks checks) {
+    this.checks = checks;
     this.blobs = blobs;
   }
 
@@ -101,7 +107,7 @@ final class TableCompaction {
       return false;
     }
     copy(db, pending, List.of(table));
-    return !damaged.contains(table);
+    return !kept.contains(table);
   }
 
   private void search(ChunkDatabase db) throws RocksDBException {
@@ -114,7 +120,7 @@ final class TableCompaction {
       live.put(usage.table(), Math.max(0, usage.live()));
     }
     sizes.keySet().removeAll(blobs.pinned());
-    sizes.keySet().removeAll(damaged);
+    sizes.keySet().removeAll(kept);
     chosen.addAll(choose(sizes, live, thorough ? SCARCE_LIVE_SHARE_MAX : LIVE_SHARE_MAX));
   }
 
@@ -154,12 +160,12 @@ final class TableCompaction {
 
   private void copy(ChunkDatabase db, Path pending, List<Long> tables)
       throws IOException, RocksDBException {
-    var readable = new ArrayList<Long>();
+    var readable = new LinkedHashMap<Long, List<PackedTables.Chunk>>();
     var alive = new HashMap<PackedTables.Chunk, Long>();
     for (long table : tables) {
       var found = alive(db, table);
       if (found != null) {
-        readable.add(table);
+        readable.put(table, found);
         found.forEach(chunk -> alive.put(chunk, table));
       }
     }
@@ -170,9 +176,14 @@ final class TableCompaction {
     }
     // Also for deletions: a row that a power cut brings back must find its table.
     db.sync();
-    for (long table : readable) {
-      PackedTables.drop(db, table);
-      db.catalogue().dropped(table);
+    for (var source : readable.entrySet()) {
+      long table = source.getKey();
+      if (checks.mayDrop(db, table, source.getValue())) {
+        PackedTables.drop(db, table);
+        db.catalogue().dropped(table);
+      } else {
+        kept.add(table);
+      }
     }
   }
 
@@ -224,7 +235,7 @@ final class TableCompaction {
         throw failed;
       }
       LOG.error("table {} is damaged and will not be compacted: {}", table, Reason.of(failed));
-      damaged.add(table);
+      kept.add(table);
       return null;
     }
   }

@@ -51,6 +51,8 @@
  *       FreeSpace}, W5c). Neither that reserve nor a full queue refuses a deletion.
  * </ol>
  *
+ * <p>{@code SharedFileChecks} checks the third again before each deletion of such a file.
+ *
  * <p>A deletion is not flushed. After a crash the piece may be back, and the quarantine deletes it
  * again. Reads for clients skip the checksums of files and journal records, because the caller
  * authenticates the bytes. A caller without the key must use {@link LocalBlobs#readVerified}.

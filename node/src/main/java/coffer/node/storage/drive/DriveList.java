@@ -261,7 +261,8 @@ final class DriveList {
                 chunks,
                 setup.clock(),
                 setup.system(),
-                setup.workers());
+                setup.workers(),
+                set.violations);
     Disk disk;
     try {
       disk = opening.get();

@@ -330,14 +330,16 @@ final class DriveWatch {
   private Disk openStore(Path store) throws IOException {
     var setup = set.setup;
     try {
-      return Disk.openAmong(set.sharing(), store, setup.clock(), setup.system(), setup.workers());
+      return Disk.openAmong(
+          set.sharing(), store, setup.clock(), setup.system(), setup.workers(), set.violations);
     } catch (ChunkStoreException failed) {
       if (setup.standalone()) {
         throw failed;
       }
       Disk.setAside(drive.folder.chunks(), setup.clock(), failed);
       drive.folder.stamp(set.identity(drive.known().id()));
-      return Disk.openAmong(set.sharing(), store, setup.clock(), setup.system(), setup.workers());
+      return Disk.openAmong(
+          set.sharing(), store, setup.clock(), setup.system(), setup.workers(), set.violations);
     }
   }
 

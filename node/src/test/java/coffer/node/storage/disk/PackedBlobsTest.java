@@ -5,12 +5,15 @@ import static coffer.node.storage.disk.StoreFolders.copy;
 import static coffer.node.storage.disk.StoreFolders.journalFiles;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.storage.BlobId;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
+import coffer.node.storage.Invariant;
+import coffer.node.storage.Violations;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -24,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +43,9 @@ final class PackedBlobsTest {
 
   @TempDir Path folder;
 
+  private final Violations violations = new Violations();
+  private final SharedFileChecks checks = new SharedFileChecks(violations);
+
   @Test
   void movedBlobsAreReadableAfterReopen() throws Exception {
     Map<BlobId, Integer> written;
@@ -50,6 +57,32 @@ final class PackedBlobsTest {
     try (var store = open()) {
       assertRead(store, written, 1);
     }
+  }
+
+  @Test
+  void filesFromWhichBlobsAreReadMayNotBeDeleted() throws Exception {
+    try (var store = open()) {
+      var written = write(store, 1, 1);
+      var chunks = written.keySet().stream().map(id -> new PackedTables.Chunk(id, 0)).toList();
+      var place = store.packed().journaled.get(chunks.getFirst().blob()).place(0);
+      var ofJournal = new SharedFileChecks(new Violations());
+      assertThrows(
+          ChunkStoreException.class, () -> ofJournal.beforeRetiring(store.packed(), place.file()));
+
+      assertTrue(store.eraseDeleted());
+      var ofTable = new SharedFileChecks(new Violations());
+      boolean mayDrop = store.use(db -> ofTable.mayDrop(db, place.file(), chunks));
+      assertFalse(mayDrop);
+
+      for (var failed : List.of(ofJournal, ofTable)) {
+        assertEquals(List.of(Invariant.SHARED_FILE_IS_REPLACED), failed.violations().invariants());
+      }
+    }
+  }
+
+  @AfterEach
+  void movesAndCompactionsViolateNothing() {
+    assertEquals(List.of(), violations.messages());
   }
 
   @Test
@@ -161,7 +194,7 @@ final class PackedBlobsTest {
       var deleted = blobs.stream().filter(blob -> blobs.indexOf(blob) % 4 == 0).toList();
       deleted.forEach(written::remove);
       store.delete(deleted);
-      var compaction = new TableCompaction(store.packed());
+      var compaction = new TableCompaction(store.packed(), checks);
       await(() -> !store.use(db -> compaction.compact(db, folder.resolve("store/pending"), true)));
       assertTrue(tableBytes(store) < 0.9 * before, tableBytes(store) + " of " + before);
       assertRead(store, written, 1);
@@ -237,7 +270,7 @@ final class PackedBlobsTest {
   }
 
   private ChunkStore open() {
-    return ChunkStore.open(folder.resolve("store"), CLOCK);
+    return ChunkStore.openAmong(1, folder.resolve("store"), CLOCK, violations);
   }
 
   private static OpenBlob begin(ChunkStore store, int chunks) {
