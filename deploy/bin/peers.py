@@ -1,6 +1,7 @@
 """Starts Coffer and other S3 servers for bench-minio and bench-headline, and measures them in turns.
 
-All run in a network namespace of their own, since a distributed MinIO refuses loopback addresses.
+All run in a network namespace of their own, since a distributed MinIO refuses loopback addresses. The scripts in deploy/import start
+their servers with the same functions, on loopback.
 """
 
 import base64
@@ -100,11 +101,15 @@ def running(name: str, shape: Shape, port: int, folder: Path, certificates: Path
             shutil.rmtree(node[0].parent, ignore_errors=True)
 
 
+def spawn(words: list[str], environment: dict[str, str], log: Path) -> "subprocess.Popen[bytes]":
+    with log.open("w") as output:
+        return subprocess.Popen(words, stdout=output, stderr=output, env=os.environ | environment)
+
+
 def launch(server: Server, words: list[str], environment: dict[str, str]) -> None:
     home = server.drives[len(server.processes)][0].parent
     home.mkdir(exist_ok=True)
-    with home.with_suffix(".log").open("w") as log:
-        server.processes.append(subprocess.Popen(words, stdout=log, stderr=log, env=os.environ | environment))
+    server.processes.append(spawn(words, environment, home.with_suffix(".log")))
 
 
 def folders(drives: list[Path]) -> list[str]:
@@ -131,16 +136,22 @@ def start_coffer(server: Server, programs: Path = BIN) -> None:
     wait_for_page(server, 0, "/-/status", '"healthy":true')
 
 
+def minio_environment(access_key: str, secret: str, kms_key: str) -> dict[str, str]:
+    """The variables of a MinIO that has a new KMS key of that name, and calls nobody."""
+    return {
+        "MINIO_ROOT_USER": access_key,
+        "MINIO_ROOT_PASSWORD": secret,
+        "MINIO_KMS_SECRET_KEY": f"{kms_key}:" + base64.b64encode(secrets.token_bytes(32)).decode(),
+        "MINIO_BROWSER": "off",
+        "MINIO_UPDATE": "off",
+    }
+
+
 def start_minio(server: Server, program: str, shape: Shape) -> None:
-    environment = {
-        "MINIO_ROOT_USER": os.environ["AWS_ACCESS_KEY_ID"],
-        "MINIO_ROOT_PASSWORD": os.environ["AWS_SECRET_ACCESS_KEY"],
-        "MINIO_KMS_SECRET_KEY": "bench:" + base64.b64encode(secrets.token_bytes(32)).decode(),
+    environment = minio_environment(os.environ["AWS_ACCESS_KEY_ID"], os.environ["AWS_SECRET_ACCESS_KEY"], "bench") | {
         "MINIO_STORAGE_CLASS_STANDARD": f"EC:{shape.parity}",
         # Allows drives on the root file system.
         "MINIO_CI_CD": "1",
-        "MINIO_BROWSER": "off",
-        "MINIO_UPDATE": "off",
     }
     nodes = zip(server.urls, server.drives, strict=True)
     drives = [(url if shape.nodes > 1 else "") + str(drive) for url, own in nodes for drive in own]

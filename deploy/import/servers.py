@@ -1,6 +1,5 @@
 """A MinIO and a Coffer on loopback, in a folder that is removed with them."""
 
-import base64
 import contextlib
 import os
 import secrets
@@ -9,13 +8,14 @@ import socket
 import subprocess
 import sys
 import tempfile
-import time
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 
-COFFER = str(Path(__file__).resolve().parents[1] / "bin" / "coffer")
-START_SECONDS_MAX = 600
+sys.path.append(str(Path(__file__).resolve().parents[1] / "bin"))
+import peers  # noqa: E402
+
+COFFER = str(peers.BIN / "coffer")
 
 
 def require(*programs: str) -> None:
@@ -49,13 +49,14 @@ class Server:
         return f"{self.scheme}://127.0.0.1:{self.port}"
 
     def start(self) -> None:
-        with self.log.open("w") as log:
-            self.process = subprocess.Popen(self.command, env=os.environ | self.environment, stdout=log, stderr=log)
-        deadline = time.monotonic() + START_SECONDS_MAX
-        while self.ready not in self.log.read_text():
-            if self.process.poll() is not None or time.monotonic() > deadline:
+        process = self.process = peers.spawn(self.command, self.environment, self.log)
+
+        def is_ready() -> bool:
+            if process.poll() is not None:
                 sys.exit(f"{self.command[0]} did not start:\n{self.log.read_text()}")
-            time.sleep(0.1)
+            return self.ready in self.log.read_text()
+
+        peers.wait_until(self.url, is_ready)
 
     def kill(self) -> None:
         if self.process is not None:
@@ -72,13 +73,7 @@ class Site:
         server = Server(self.folder / "minio.log", "https" if certificates else "http", ready="API:")
         server.command = ["minio", "server", "--address", f"127.0.0.1:{server.port}", str(self.folder / "minio")]
         server.command += ["--certs-dir", str(certificates or self.folder / "no-certificates")]
-        server.environment = {
-            "MINIO_ROOT_USER": server.key,
-            "MINIO_ROOT_PASSWORD": server.secret,
-            "MINIO_KMS_SECRET_KEY": "first:" + base64.b64encode(secrets.token_bytes(32)).decode(),
-            "MINIO_BROWSER": "off",
-            "MINIO_UPDATE": "off",
-        }
+        server.environment = peers.minio_environment(server.key, server.secret, "first")
         return self.started(server)
 
     def coffer(self, name: str = "coffer") -> Server:

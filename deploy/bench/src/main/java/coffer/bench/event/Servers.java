@@ -1,59 +1,46 @@
 package coffer.bench.event;
 
+import coffer.bench.server.Launcher;
+import coffer.bench.server.ServerGroup;
 import coffer.bench.wire.Credentials;
 import coffer.bench.wire.Endpoint;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
-import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Servers on loopback, in a folder that is removed with them. They share their credentials. */
 public final class Servers implements AutoCloseable {
-  private static final Duration READY_MAX = Duration.ofMinutes(3);
-  private static final Duration POLL = Duration.ofMillis(100);
+  private static final String HOST = "127.0.0.1";
 
-  private final Credentials root = Credentials.of("benchaccesskey01", UUID.randomUUID() + "", "");
-  private final List<Process> processes = new CopyOnWriteArrayList<>();
-  private final Path coffer;
-  private final Path folder;
+  private final Credentials root = Launcher.newRoot();
+  private final Launcher coffer;
+  private final ServerGroup group;
 
   /**
    * @param coffer the launcher
    */
   public Servers(Path coffer, Path parent) throws IOException {
-    this.coffer = coffer;
-    this.folder = Files.createTempDirectory(parent, "coffer-bench-events");
-    Runtime.getRuntime().addShutdownHook(new Thread(this::kill));
+    this.coffer = new Launcher(coffer, root);
+    this.group = new ServerGroup(parent, "coffer-bench-events");
   }
 
   public Path folder() {
-    return folder;
+    return group.folder();
   }
 
   /** Starts a standalone node. */
   public Server coffer(String name, String jvmOptions) throws IOException, InterruptedException {
-    int port = freePort();
-    var data = folder.resolve(name).toString();
-    var command = new ProcessBuilder(coffer + "", "serve", "--data", data, "--port", port + "");
-    var variables = command.environment();
-    variables.put("COFFER_ROOT_ACCESS_KEY_ID", root.accessKeyId());
-    variables.put("COFFER_ROOT_SECRET_ACCESS_KEY", root.secret());
-    variables.merge("COFFER_JAVA_OPTS", jvmOptions, (set, own) -> set + " " + own);
-    return start(name, command, port, "coffer ready");
+    int port = ServerGroup.freePorts(HOST, 1);
+    var words = List.of("serve", "--data=" + folder().resolve(name), "--port=" + port);
+    return start(name, coffer.prebuilt(jvmOptions, words), port, Launcher.READY);
   }
 
   /** Starts MinIO with a webhook whose events wait on disk. */
   Server minio(String webhook, String url) throws IOException, InterruptedException {
-    int port = freePort();
-    var data = folder.resolve("minio").toString();
-    var command = new ProcessBuilder("minio", "server", "--address", "127.0.0.1:" + port, data);
+    int port = ServerGroup.freePorts(HOST, 1);
+    var data = folder().resolve("minio").toString();
+    var command = new ProcessBuilder("minio", "server", "--address", HOST + ":" + port, data);
     command
         .environment()
         .putAll(
@@ -71,35 +58,13 @@ public final class Servers implements AutoCloseable {
 
   private Server start(String name, ProcessBuilder command, int port, String ready)
       throws IOException, InterruptedException {
-    var log = folder.resolve(name + ".log");
-    var process = command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
-    processes.add(process);
-    long deadline = System.nanoTime() + READY_MAX.toNanos();
-    while (!Files.readString(log).contains(ready)) {
-      if (process.waitFor(POLL) || System.nanoTime() - deadline > 0) {
-        throw new IOException(name + " did not start: " + Files.readString(log));
-      }
-    }
-    return new Server(name, process, new Endpoint(false, "127.0.0.1", port), root);
-  }
-
-  private static int freePort() throws IOException {
-    try (var probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return probe.getLocalPort();
-    }
-  }
-
-  private void kill() {
-    processes.forEach(process -> process.destroyForcibly().onExit().join());
+    var server = group.start(name, command);
+    server.awaitLine(ready);
+    return new Server(name, server.process(), new Endpoint(false, HOST, port), root);
   }
 
   @Override
-  public void close() throws IOException {
-    kill();
-    try (var files = Files.walk(folder)) {
-      for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
+  public void close() {
+    group.close();
   }
 }

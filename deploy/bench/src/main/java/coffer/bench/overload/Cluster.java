@@ -1,5 +1,7 @@
 package coffer.bench.overload;
 
+import coffer.bench.server.Launcher;
+import coffer.bench.server.ServerGroup;
 import coffer.bench.store.LiveHeap;
 import coffer.bench.wire.Client;
 import coffer.bench.wire.Credentials;
@@ -11,21 +13,14 @@ import coffer.bench.wire.TrustedCertificates;
 import coffer.bench.work.ByteSize;
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.net.InetAddress;
 import java.net.Proxy;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import javax.net.ssl.HttpsURLConnection;
@@ -47,14 +42,12 @@ public final class Cluster implements AutoCloseable {
     boolean isMet(String text) throws IOException;
   }
 
-  private final Credentials root = Credentials.of("benchaccesskey01", UUID.randomUUID() + "", "");
-  private final List<Process> processes = new CopyOnWriteArrayList<>();
-  private final Thread onExit = new Thread(this::remove);
+  private final Credentials root = Launcher.newRoot();
   private final Setup setup;
   private final Store store;
   private final int size;
   private final int firstPort;
-  private final Path folder;
+  private final ServerGroup group;
   private final long freeBytesBefore;
   private SSLSocketFactory tls = TrustedCertificates.ofJvm();
 
@@ -62,15 +55,14 @@ public final class Cluster implements AutoCloseable {
     this.setup = setup;
     this.store = store;
     this.size = size;
-    this.firstPort = freePorts(setup.host(), size * PORTS_PER_NODE);
+    this.firstPort = ServerGroup.freePorts(setup.host(), size * PORTS_PER_NODE);
     this.freeBytesBefore = Files.getFileStore(setup.parent()).getUsableSpace();
-    this.folder = Files.createTempDirectory(setup.parent(), "coffer-overload").toAbsolutePath();
+    this.group = new ServerGroup(setup.parent(), "coffer-overload");
   }
 
   public static Cluster start(Setup setup, Store store, int size)
       throws IOException, InterruptedException {
     var cluster = new Cluster(setup, store, size);
-    Runtime.getRuntime().addShutdownHook(cluster.onExit);
     try {
       if (setup.tls()) {
         cluster.certificate().issue(setup.host());
@@ -84,23 +76,6 @@ public final class Cluster implements AutoCloseable {
     } catch (IOException | InterruptedException | RuntimeException failed) {
       cluster.close();
       throw failed;
-    }
-  }
-
-  /** Returns the first of some free ports below the ephemeral range, which connections take. */
-  private static int freePorts(String host, int count) throws IOException {
-    for (int attempt = 1; ; attempt++) {
-      int first = ThreadLocalRandom.current().nextInt(10_000, 20_000);
-      try {
-        for (int port = first; port < first + count; port++) {
-          new ServerSocket(port, 1, InetAddress.getByName(host)).close();
-        }
-        return first;
-      } catch (IOException taken) {
-        if (attempt == 100) {
-          throw taken;
-        }
-      }
     }
   }
 
@@ -121,37 +96,37 @@ public final class Cluster implements AutoCloseable {
   }
 
   Path folder() {
-    return folder;
+    return group.folder();
   }
 
   Certificate certificate() {
-    return new Certificate(folder.resolve("tls"));
+    return new Certificate(folder().resolve("tls"));
   }
 
   public List<Path> drives(int node) {
     return IntStream.range(0, setup.drives())
-        .mapToObj(drive -> folder.resolve("node" + node + "-drive" + drive))
+        .mapToObj(drive -> folder().resolve("node" + node + "-drive" + drive))
         .toList();
   }
 
   Path log(int node) {
-    return folder.resolve("node" + node + ".log");
+    return group.log("node" + node);
   }
 
   Path pauseLog(int node) {
-    return folder.resolve("node" + node + "-pauses.log");
+    return folder().resolve("node" + node + "-pauses.log");
   }
 
   /** Returns the heap of a node of Coffer. */
   public LiveHeap heap(int node) {
-    return new LiveHeap(folder.resolve("node" + node + "-gc.log"));
+    return new LiveHeap(folder().resolve("node" + node + "-gc.log"));
   }
 
   /** Copies the logs of all nodes into a new folder below the given one. */
   public void copyLogs(Path parent) throws IOException {
     var prefix = store.name() + "-" + size + "-";
     var copies = Files.createTempDirectory(Files.createDirectories(parent), prefix);
-    try (var logs = Files.newDirectoryStream(folder, "*.log")) {
+    try (var logs = Files.newDirectoryStream(folder(), "*.log")) {
       for (var log : logs) {
         Files.copy(log, copies.resolve(log.getFileName()));
       }
@@ -167,7 +142,7 @@ public final class Cluster implements AutoCloseable {
   }
 
   public List<Process> processes() {
-    return List.copyOf(processes);
+    return group.processes();
   }
 
   private Target target() {
@@ -192,12 +167,10 @@ public final class Cluster implements AutoCloseable {
   }
 
   /** Starts the process of the next node. */
-  void launch(List<String> words, Map<String, String> environment) throws IOException {
+  void launch(ProcessBuilder command) throws IOException {
     // Linux shares the CPU among sessions, so that a node gets its part with few threads too.
-    var command = new ProcessBuilder("setsid").redirectErrorStream(true);
-    command.command().addAll(words);
-    command.environment().putAll(environment);
-    processes.add(command.redirectOutput(log(processes.size()).toFile()).start());
+    command.command().addFirst("setsid");
+    group.start("node" + processes().size(), command);
   }
 
   /** Runs a command to its end, and returns what it has printed. */
@@ -241,35 +214,22 @@ public final class Cluster implements AutoCloseable {
       } catch (IOException notYet) {
         last = notYet.toString();
       }
-    } while (!processes.get(node).waitFor(POLL) && System.nanoTime() - deadline < 0);
+    } while (!processes().get(node).waitFor(POLL) && System.nanoTime() - deadline < 0);
     throw new IOException(
         "%s is not healthy: %s%n%s".formatted(store.name(), last, Files.readString(log(node))));
   }
 
   /** Fails if the store has taken more of the disk than it may. */
   public void checkSpace() throws IOException {
-    long free = Files.getFileStore(folder).getUsableSpace();
+    long free = Files.getFileStore(folder()).getUsableSpace();
     if (freeBytesBefore - free > setup.spaceBytes()) {
       throw new IOException(
           store.name() + " has used more than --space " + ByteSize.text(setup.spaceBytes()));
     }
   }
 
-  private void remove() {
-    processes.forEach(Process::destroyForcibly);
-    processes.forEach(process -> process.onExit().join());
-    try (var files = Files.walk(folder)) {
-      for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    } catch (IOException failed) {
-      System.err.println("bench: cannot remove " + folder + ": " + failed);
-    }
-  }
-
   @Override
   public void close() {
-    Runtime.getRuntime().removeShutdownHook(onExit);
-    remove();
+    group.close();
   }
 }

@@ -1,5 +1,6 @@
 package coffer.bench.overload;
 
+import coffer.bench.server.Launcher;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -8,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -39,11 +39,11 @@ public record Coffer(String name, Path launcher) implements Store {
     var join = new ArrayList<String>();
     var printed = cluster.size() == 1 ? "" : init(cluster);
     for (int node = 0; node < cluster.size(); node++) {
-      var words = command("serve", cluster, node);
+      var words = words("serve", cluster, node);
       words.add("--config=" + settings);
       cluster.drives(node).stream().skip(1).forEach(drive -> words.add("--drive=" + drive));
       words.addAll(join);
-      cluster.launch(words, environment(cluster, node));
+      cluster.launch(command(words, cluster, node));
       if (node == 0 && cluster.size() > 1) {
         cluster.await(node, readyPath(), page -> true);
         join.add("--join=" + cluster.endpoint(0).host() + ":" + cluster.clusterPort(0));
@@ -90,9 +90,7 @@ public record Coffer(String name, Path launcher) implements Store {
   }
 
   private String init(Cluster cluster) throws IOException, InterruptedException {
-    var command = new ProcessBuilder(command("init", cluster, 0));
-    command.environment().putAll(environment(cluster, 0));
-    return Cluster.output(command);
+    return Cluster.output(command(words("init", cluster, 0), cluster, 0));
   }
 
   private static String value(String printed, String name) throws IOException {
@@ -104,9 +102,9 @@ public record Coffer(String name, Path launcher) implements Store {
         .orElseThrow(() -> new IOException("coffer init printed no " + name));
   }
 
-  private List<String> command(String name, Cluster cluster, int node) {
+  private static List<String> words(String name, Cluster cluster, int node) {
     var endpoint = cluster.endpoint(node);
-    var words = new ArrayList<>(List.of(launcher.toString(), name));
+    var words = new ArrayList<>(List.of(name));
     words.add("--data=" + cluster.drives(node).getFirst());
     words.add("--host=" + endpoint.host());
     words.add("--port=" + endpoint.port());
@@ -122,20 +120,13 @@ public record Coffer(String name, Path launcher) implements Store {
     return words;
   }
 
-  private static Map<String, String> environment(Cluster cluster, int node) {
+  private ProcessBuilder command(List<String> words, Cluster cluster, int node) {
     var pauses = "-Xlog:safepoint:file=%s::filecount=0".formatted(cluster.pauseLog(node));
     var collections = cluster.heap(node).jvmOption();
-    return Map.of(
-        "COFFER_BUILD",
-        "never",
-        "COFFER_ROOT_ACCESS_KEY_ID",
-        cluster.root().accessKeyId(),
-        "COFFER_ROOT_SECRET_ACCESS_KEY",
-        cluster.root().secret(),
-        "COFFER_MEMORY",
-        cluster.setup().budgetMib() + "MiB",
-        "COFFER_JAVA_OPTS",
-        System.getenv().getOrDefault("COFFER_JAVA_OPTS", "") + " " + pauses + " " + collections);
+    var command =
+        new Launcher(launcher, cluster.root()).prebuilt(pauses + " " + collections, words);
+    command.environment().put("COFFER_MEMORY", cluster.setup().budgetMib() + "MiB");
+    return command;
   }
 
   @Override

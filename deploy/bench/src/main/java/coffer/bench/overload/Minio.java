@@ -50,7 +50,9 @@ public record Minio() implements Store {
       words.add("--certs-dir=" + cluster.certificate().folder());
       words.add("--address=" + endpoint.host() + ":" + endpoint.port());
       words.addAll(drives);
-      cluster.launch(words, environment);
+      var command = new ProcessBuilder(words);
+      command.environment().putAll(environment);
+      cluster.launch(command);
     }
     awaitHealthy(cluster);
   }

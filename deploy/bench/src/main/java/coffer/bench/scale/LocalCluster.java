@@ -1,5 +1,6 @@
 package coffer.bench.scale;
 
+import coffer.bench.server.Launcher;
 import coffer.bench.wire.Credentials;
 import coffer.bench.wire.Endpoint;
 import java.io.IOException;
@@ -16,11 +17,10 @@ import java.util.List;
 public final class LocalCluster implements AutoCloseable {
   private static final int ZONE_NODES = 3;
 
-  private final Path launcher;
+  private final Launcher launcher;
   private final Path data;
   private final int nodes;
   private final int port;
-  private final Credentials root;
 
   /**
    * Starts the cluster.
@@ -30,11 +30,10 @@ public final class LocalCluster implements AutoCloseable {
    */
   public LocalCluster(ScalePlan plan, int nodes, Credentials root)
       throws IOException, InterruptedException {
-    this.launcher = plan.launcher();
+    this.launcher = new Launcher(plan.launcher(), root);
     this.data = plan.folder().resolve(nodes + "-nodes");
     this.nodes = nodes;
     this.port = plan.port();
-    this.root = root;
     try {
       coffer(
           "up",
@@ -77,12 +76,9 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   private void coffer(String command, String... options) throws IOException, InterruptedException {
-    var words = new ArrayList<String>();
-    words.addAll(List.of(launcher.toString(), "cluster", command, "--data", data.toString()));
+    var words = new ArrayList<>(List.of("cluster", command, "--data", data.toString()));
     words.addAll(List.of(options));
-    var builder = new ProcessBuilder(words).redirectErrorStream(true);
-    builder.environment().put("COFFER_ROOT_ACCESS_KEY_ID", root.accessKeyId());
-    builder.environment().put("COFFER_ROOT_SECRET_ACCESS_KEY", root.secret());
+    var builder = launcher.of(words).redirectErrorStream(true);
     int status = builder.redirectOutput(Redirect.INHERIT).start().waitFor();
     if (status != 0) {
       throw new IOException("coffer cluster " + command + " failed with exit code " + status);

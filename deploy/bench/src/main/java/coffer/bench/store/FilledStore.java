@@ -3,7 +3,6 @@ package coffer.bench.store;
 import coffer.bench.turn.Spread;
 import coffer.bench.wire.Body;
 import coffer.bench.wire.Client;
-import coffer.bench.wire.Credentials;
 import coffer.bench.wire.TrustedCertificates;
 import coffer.bench.work.ParallelTask;
 import coffer.node.config.DataFolder;
@@ -16,7 +15,6 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 
 /** A store of one size, and its measurements in JVMs with a heap of 256 MiB. */
 final class FilledStore {
@@ -31,7 +29,7 @@ final class FilledStore {
   private static final Body OBJECT = Body.ofLength(16 << 10);
 
   private final Path folder;
-  private final ServedStore.Launcher launcher;
+  private final ServedStore.Commands commands;
   private final long blobs;
   private final Map<Figure, List<Double>> samples = new EnumMap<>(Figure.class);
 
@@ -39,14 +37,12 @@ final class FilledStore {
   FilledStore(Path coffer, Path folder, long blobs) throws IOException, InterruptedException {
     this.folder = Files.createDirectory(folder);
     this.blobs = blobs;
-    var root = Credentials.of("GROWTHRUNROOTUSER000", UUID.randomUUID().toString(), "");
-    launcher =
-        new ServedStore.Launcher(coffer, folder.resolve("data"), folder.resolve("log"), root);
-    try (var node = new ServedStore(launcher, HEAP);
+    commands = ServedStore.Commands.in(folder, coffer);
+    try (var node = new ServedStore(commands, HEAP);
         var client = new Client(node.target(BUCKET), 0, TrustedCertificates.ofJvm())) {
       client.createBucket();
     }
-    try (var store = new OpenStore(launcher.data())) {
+    try (var store = new OpenStore(commands.data())) {
       var bucket = store.index().index().findBucket(BUCKET).toCompletableFuture().join();
       long start = System.nanoTime();
       TinyObjects.write(store, bucket.orElseThrow(), 0, blobs);
@@ -89,10 +85,10 @@ final class FilledStore {
     line.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
     line.addAll(List.of(jvmOptions));
     line.addAll(List.of(HEAP, "-cp", System.getProperty("java.class.path")));
-    line.addAll(List.of(RepairProbe.class.getName(), task.name(), launcher.data().toString()));
+    line.addAll(List.of(RepairProbe.class.getName(), task.name(), commands.data().toString()));
     return new ProcessBuilder(line)
         .redirectOutput(folder.resolve(PRINTED).toFile())
-        .redirectError(Redirect.appendTo(launcher.log().toFile()))
+        .redirectError(Redirect.appendTo(commands.log().toFile()))
         .start();
   }
 
@@ -108,12 +104,12 @@ final class FilledStore {
 
   /** Times a start after a clean stop, and one after a kill. */
   void restart() throws IOException, InterruptedException {
-    try (var node = new ServedStore(launcher, HEAP)) {
+    try (var node = new ServedStore(commands, HEAP)) {
       note(Figure.READY_AFTER_STOP, node.millisToReady());
       put(node);
       node.kill();
     }
-    try (var node = new ServedStore(launcher, HEAP)) {
+    try (var node = new ServedStore(commands, HEAP)) {
       note(Figure.READY_AFTER_KILL, node.millisToReady());
     }
   }
@@ -136,11 +132,11 @@ final class FilledStore {
     var ofNode = new LiveHeap(folder.resolve("node.gc"));
     var ofCommand = new LiveHeap(folder.resolve("backup.gc"));
     var place = folder.resolve("backup");
-    try (var node = new ServedStore(launcher, HEAP + " " + ofNode.jvmOption())) {
+    try (var node = new ServedStore(commands, HEAP + " " + ofNode.jvmOption())) {
       ofNode.collect(node.process());
       long start = System.nanoTime();
       var backup =
-          launcher
+          commands
               .of(
                   HEAP + " " + ofCommand.jvmOption(),
                   "backup",
@@ -148,7 +144,7 @@ final class FilledStore {
                   place.toString(),
                   "--limit",
                   "8GiB")
-              .redirectOutput(Redirect.appendTo(launcher.log().toFile()))
+              .redirectOutput(Redirect.appendTo(commands.log().toFile()))
               .start();
       ofCommand.watch(backup, () -> ofNode.collect(node.process()));
       requireSuccess(backup, "the backup");
@@ -162,7 +158,7 @@ final class FilledStore {
   private void requireSuccess(Process process, String name)
       throws IOException, InterruptedException {
     if (process.waitFor() != 0) {
-      throw new IOException(name + " failed; see " + launcher.log());
+      throw new IOException(name + " failed; see " + commands.log());
     }
   }
 }

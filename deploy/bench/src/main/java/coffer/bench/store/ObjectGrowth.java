@@ -1,7 +1,6 @@
 package coffer.bench.store;
 
 import coffer.bench.turn.ServerProcesses;
-import coffer.bench.wire.Credentials;
 import coffer.node.config.DataFolder;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -12,7 +11,6 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 
 /**
  * The growth run with real objects. One node with default settings is filled through the S3 API. At
@@ -28,7 +26,7 @@ public final class ObjectGrowth {
   private static final int PASS_END = 3;
   private static final int PASS_MILLIS = 4;
 
-  private final ServedStore.Launcher store;
+  private final ServedStore.Commands store;
   private final int count;
   private final Map<Figure, Double> figures = new EnumMap<>(Figure.class);
 
@@ -37,7 +35,7 @@ public final class ObjectGrowth {
     void run() throws IOException, InterruptedException;
   }
 
-  private ObjectGrowth(ServedStore.Launcher store, int count) {
+  private ObjectGrowth(ServedStore.Commands store, int count) {
     this.store = store;
     this.count = count;
   }
@@ -46,9 +44,7 @@ public final class ObjectGrowth {
   public static boolean run(Path coffer, Path parent, List<Long> sizes, PrintStream out)
       throws IOException, InterruptedException {
     var folder = StoreGrowth.begin(parent);
-    var root = Credentials.of("GROWTHRUNROOTUSER000", UUID.randomUUID().toString(), "");
-    var store =
-        new ServedStore.Launcher(coffer, folder.resolve("data"), folder.resolve("log"), root);
+    var store = ServedStore.Commands.in(folder, coffer);
     var table = new GrowthTable("objects", Figure.OF_OBJECTS);
     int stored = 0;
     for (long size : sizes) {
@@ -102,7 +98,7 @@ public final class ObjectGrowth {
   }
 
   private void restore(Path backup, Path data) throws IOException, InterruptedException {
-    var restored = new ServedStore.Launcher(store.command(), data, store.log(), store.root());
+    var restored = new ServedStore.Commands(store.launcher(), data, store.log());
     var rootKey = store.data().resolve("root-key").toString();
     time(
         Figure.OBJECT_RESTORE,
@@ -142,7 +138,7 @@ public final class ObjectGrowth {
         : 0;
   }
 
-  private static void command(ServedStore.Launcher on, String... words)
+  private static void command(ServedStore.Commands on, String... words)
       throws IOException, InterruptedException {
     var command = on.of("", words).redirectOutput(Redirect.appendTo(on.log().toFile()));
     if (command.start().waitFor() != 0) {
