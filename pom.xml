@@ -37,7 +37,7 @@
     <correttocrypto.version>2.5.0</correttocrypto.version>
     <!-- Error Prone runs its default checks, except for these:
       AddressSelection: addresses are literals, which have one address
-      AnnotateFormatMethod: needs an annotation of Error Prone
+      AnnotateFormatMethod: needs an annotation of Error Prone, which only the node has
       ArrayRecordComponent: records hold keys and ciphertext as byte arrays and are not compared by them
       ByteBufferBackingArray: these buffers are allocated on the heap by their callers
       DefaultCharset: it is UTF-8 since JDK 18
@@ -57,6 +57,7 @@
       VoidUsed: stages without a result are combined
     -->
     <errorprone.checks>-Xep:AddressSelection:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ArrayRecordComponent:OFF -Xep:ByteBufferBackingArray:OFF -Xep:DefaultCharset:OFF -Xep:EnumOrdinal:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:ImmutableEnumChecker:OFF -Xep:JavaUtilDate:OFF -Xep:MissingSummary:OFF -Xep:NonApiType:OFF -Xep:OperatorPrecedence:OFF -Xep:ReferenceEquality:OFF -Xep:StaticAssignmentOfThrowable:OFF -Xep:StringConcatToTextBlock:OFF -Xep:StringSplitter:OFF -Xep:TypeParameterUnusedInFormals:OFF -Xep:UnnecessaryLambda:OFF -Xep:VoidUsed:OFF</errorprone.checks>
+    <errorprone-annotations.version>2.48.0</errorprone-annotations.version>
     <errorprone.version>2.45.0</errorprone.version>
     <google-java-format.version>1.35.0</google-java-format.version>
     <hash4j.version>0.31.0</hash4j.version>
@@ -92,6 +93,8 @@
     <uplot.version>1.6.30</uplot.version>
     <!-- How many JVMs test side by side; the profile java-25 raises it. -->
     <forks>1</forks>
+    <!-- The same for the node's integration tests. CI raises it for the slow ones. -->
+    <side-by-side.forks>${forks}</side-by-side.forks>
     <!-- The tests that run, as tag expressions of JUnit. The profile slow runs the complement, so no test is left out of both. -->
     <unit.tags>!slow</unit.tags>
     <it.tags>!slow</it.tags>
@@ -198,6 +201,11 @@
         <groupId>com.dynatrace.hash4j</groupId>
         <artifactId>hash4j</artifactId>
         <version>${hash4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.errorprone</groupId>
+        <artifactId>error_prone_annotations</artifactId>
+        <version>${errorprone-annotations.version}</version>
       </dependency>
       <dependency>
         <groupId>com.microsoft.playwright</groupId>

@@ -31,6 +31,12 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <!-- For @GuardedBy, which .ci/lint checks. No node loads it. -->
+    <dependency>
+      <groupId>com.google.errorprone</groupId>
+      <artifactId>error_prone_annotations</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
@@ -301,6 +307,8 @@
           <argLine>${jvm.flags} ${test.flags} -Xms1500m -Xmx1500m -Djdk.net.hosts.file=${project.basedir}/src/test/resources/hosts</argLine>
           <systemPropertyVariables>
             <coffer.checkout>${project.basedir}/..</coffer.checkout>
+            <!-- Applies coffer.clients.CpuShares to every test class. -->
+            <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
             <!-- Short intervals for embedded nodes. -->
             <coffer.key-deadlines.ms>2000</coffer.key-deadlines.ms>
             <coffer.log-delivery.ms>300</coffer.log-delivery.ms>
@@ -321,7 +329,7 @@
             <configuration>
               <groups>${it.tags}</groups>
               <excludedGroups>alone</excludedGroups>
-              <forkCount>${forks}</forkCount>
+              <forkCount>${side-by-side.forks}</forkCount>
               <runOrder>reversealphabetical</runOrder>
             </configuration>
           </execution>

@@ -2,6 +2,7 @@ package coffer.node.storage.drive;
 
 import coffer.node.peer.placement.PieceId;
 import coffer.node.storage.disk.LocalBlobs;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -62,8 +63,13 @@ final class Claims {
    */
   private record Blob(boolean isComplete, List<Claim> claims) {}
 
+  @GuardedBy("this")
   private final Map<String, Blob> busy = new HashMap<>();
+
+  @GuardedBy("this")
   private final LinkedHashMap<String, Blob> recent = new LinkedHashMap<>();
+
+  @GuardedBy("this")
   private long step;
 
   /**
@@ -71,6 +77,7 @@ final class Claims {
    * piece of it on this node has a claim. An older blob may have pieces that only the drives know
    * of.
    */
+  @GuardedBy("this")
   private long horizon;
 
   Claims(long horizon) {
@@ -98,7 +105,7 @@ final class Claims {
     return Optional.of(claim);
   }
 
-  private Blob recall(String blobId) {
+  private synchronized Blob recall(String blobId) {
     var known = recent.remove(blobId);
     return known != null
         ? known
@@ -134,7 +141,7 @@ final class Claims {
     return barred(piece, OPEN - 1, surplus);
   }
 
-  private Set<Drive> barred(PieceId piece, long endedAfter, Set<String> surplus) {
+  private synchronized Set<Drive> barred(PieceId piece, long endedAfter, Set<String> surplus) {
     var drives = new HashSet<Drive>();
     for (var other : claimsOf(piece.blobId())) {
       if (other.drive != null
@@ -147,7 +154,7 @@ final class Claims {
     return drives;
   }
 
-  private List<Claim> claimsOf(String blobId) {
+  private synchronized List<Claim> claimsOf(String blobId) {
     var blob = busy.get(blobId);
     return blob == null ? List.of() : blob.claims();
   }

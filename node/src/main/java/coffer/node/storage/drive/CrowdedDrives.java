@@ -1,6 +1,7 @@
 package coffer.node.storage.drive;
 
 import coffer.node.peer.placement.PieceId;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -22,8 +23,10 @@ final class CrowdedDrives {
   private static final String FURTHER_BLOBS = "";
 
   /** By blob id, and then by drive id, the number of siblings. */
+  @GuardedBy("this")
   private final Map<String, Map<String, Integer>> siblings = new HashMap<>();
 
+  @GuardedBy("this")
   private final Set<String> unconfirmed = new HashSet<>();
 
   /** Replaces what is known of a blob, given the id of the drive of each of its pieces. */

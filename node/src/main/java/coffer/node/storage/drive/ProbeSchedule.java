@@ -1,5 +1,6 @@
 package coffer.node.storage.drive;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 
 /**
@@ -12,8 +13,14 @@ final class ProbeSchedule {
   static final Duration IDLE_PAUSE = Duration.ofHours(1);
 
   private final Duration usualPause;
+
+  @GuardedBy("this")
   private boolean forced = true;
+
+  @GuardedBy("this")
   private long probedAt;
+
+  @GuardedBy("this")
   private long usedAt;
 
   ProbeSchedule(Duration usualPause) {

@@ -1,5 +1,6 @@
 package coffer.node.storage.drive;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -10,6 +11,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class Searches {
   private volatile Generation current = new Generation();
+
+  @GuardedBy("this")
   private CompletableFuture<Void> earlier = CompletableFuture.completedFuture(null);
 
   /** The searches that began between two moves. */

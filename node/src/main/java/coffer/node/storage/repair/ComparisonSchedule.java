@@ -3,6 +3,7 @@ package coffer.node.storage.repair;
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.runtime.clock.Intervals;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -20,22 +21,32 @@ final class ComparisonSchedule {
   private final Duration interval;
   private final Duration quiet;
   private final InstantSource clock;
+
+  @GuardedBy("this")
   private Instant next = Instant.MIN;
+
+  @GuardedBy("this")
   private Optional<Instant> last = Optional.empty();
 
   /** Whether blobs are known to be missing that the next comparison must find. */
+  @GuardedBy("this")
   private boolean doubtful;
 
   /**
    * Whether blobs were known to be missing when a comparison began, and no comparison has counted
    * them since.
    */
+  @GuardedBy("this")
   private boolean resolving;
 
   /** Before this time only a comparison that is wanted at once begins. */
+  @GuardedBy("this")
   private Instant restUntil = Instant.MIN;
 
+  @GuardedBy("this")
   private ClusterMap map = ClusterMap.hashed(List.of());
+
+  @GuardedBy("this")
   private Instant changedAt = Instant.MIN;
 
   /** The properties of a member that placement depends on. */
