@@ -1,0 +1,54 @@
+# shellcheck shell=bash
+# Sourced by .ci/run, with phases set to an empty folder: runs commands as named phases, alone or side by side, and measures them.
+# Only a command's own status counts: bash ignores set -e within a function that runs as a phase.
+
+declare -A started=()
+
+# Prints the clock ticks in which the machine's cores have been idle, and all their ticks.
+ticks() {
+  local _ user nice system idle iowait irq softirq steal
+  read -r _ user nice system idle iowait irq softirq steal _ < /proc/stat
+  echo "$((idle + iowait)) $((user + nice + system + idle + iowait + irq + softirq + steal))"
+}
+
+# phase NAME COMMAND...: runs the command, and returns its status. Its CPU time leaves out the nodes that outlive the command which
+# started them, such as those of "coffer cluster up". The idle share is of the whole machine.
+phase() {
+  local name=$1 began=$SECONDS status=0 result=passed TIMEFORMAT='%0U %0S' user system idle_before all_before idle all
+  shift
+  read -r idle_before all_before < <(ticks)
+  # In a subshell, so that the time of a background phase that ends meanwhile does not count.
+  ({ time "$@" 2>&3 3>&-; } 3>&2 2> "${phases:?}/$name.cpu") || { status=$? result=FAILED; }
+  read -r idle all < <(ticks)
+  read -r user system < <(tail -n 1 "$phases/$name.cpu") || true
+  printf '%-16s %6d s %6d s %6d s %4d %%  %s\n' "$name" "$began" "$((SECONDS - began))" "$((user + system))" \
+    "$((100 * (idle - idle_before) / (all - all_before + 1)))" "$result" >> "$phases/table"
+  return "$status"
+}
+
+# start_phase NAME COMMAND...: runs a phase in the background. It has a process group of its own, so that end_phases can end all of it.
+start_phase() {
+  set -m
+  phase "$@" < /dev/null > "$phases/$1.log" 2>&1 &
+  started[$1]=$!
+  set +m
+}
+
+# await_phase NAME: waits for a background phase, prints its output, and returns its status.
+await_phase() {
+  local status=0
+  wait "${started[$1]}" || status=$?
+  unset "started[$1]"
+  cat "$phases/$1.log"
+  return "$status"
+}
+
+# Ends the phases that still run, and prints the times of the others.
+end_phases() {
+  local group
+  for group in "${started[@]}"; do
+    kill -- "-$group" 2> /dev/null || true
+  done
+  printf '%-16s %8s %8s %8s %6s\n' phase start wall CPU idle
+  [[ ! -e "$phases/table" ]] || sort -s -n -k 2,2 "$phases/table"
+}
