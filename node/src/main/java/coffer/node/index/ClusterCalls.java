@@ -138,6 +138,12 @@ final class ClusterCalls {
     return uncommitted.attachedTo(made, () -> members.level().reached(FeatureLevel.REVOCATION));
   }
 
+  /** As {@link IndexClient#followerReads}. */
+  Map<String, Long> followerReads() {
+    var made = client;
+    return made == null ? Map.of() : made.followerReads();
+  }
+
   void placed(PlacedBlob blob) {
     uncommitted.add(blob);
   }

@@ -455,6 +455,11 @@ public final class IndexNode implements AutoCloseable {
     return states;
   }
 
+  /** The reads of groups that this node follows, by who answered; none on a standalone node. */
+  public Map<String, Long> followerReads() {
+    return cluster.map(ClusterCalls::followerReads).orElseGet(Map::of);
+  }
+
   /** Bytes of rows in memory, shared by the databases. */
   public long cachedBytes() {
     return cache.bytes();

@@ -45,6 +45,11 @@ final class NodeMetrics {
         "coffer_feature_level",
         "The stored feature level of the cluster.",
         () -> index.level().levels().cluster());
+    metrics.counter(
+        "coffer_index_follower_reads_total",
+        "Index reads of groups that this node follows, by who answered them.",
+        "answered_by",
+        index::followerReads);
     metrics.counter("coffer_index_damaged_total", "Damaged index rows found.", index::damages);
     metrics.counter(
         "coffer_index_replaced_total",

@@ -24,6 +24,9 @@ public interface GroupReplica {
   /** This replica's current term; empty while it is not running. */
   Optional<VoterTerm> voterTerm();
 
+  /** Waits a few milliseconds at most; completes with whether the rows have this log entry. */
+  CompletionStage<Boolean> awaitApplied(long position);
+
   /**
    * Answers a read from the local rows.
    *

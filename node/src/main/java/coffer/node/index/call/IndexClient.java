@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -111,6 +112,8 @@ public final class IndexClient implements IndexCalls {
 
   private final Map<String, RetryBudget> budgets = new ConcurrentHashMap<>();
   private final AtomicInteger waiting = new AtomicInteger();
+  private final LongAdder answeredHere = new LongAdder();
+  private final LongAdder leftToLeader = new LongAdder();
   private volatile boolean closed;
 
   /** Sends nothing before the first call. */
@@ -144,17 +147,27 @@ public final class IndexClient implements IndexCalls {
       return atLeader(group, call, until);
     }
     return following
-        .computeIfAbsent(group, name -> followerReads(name, here))
-        .read(here, call)
+        .computeIfAbsent(group, name -> readsFrom(name, here))
+        .read(call)
         .thenCompose(
-            reply ->
-                reply.isPresent()
-                    ? CompletableFuture.completedStage(reply.get())
-                    : atLeader(group, call, until));
+            reply -> {
+              if (reply.isEmpty()) {
+                leftToLeader.increment();
+                return atLeader(group, call, until);
+              }
+              answeredHere.increment();
+              return CompletableFuture.completedStage(reply.get());
+            });
   }
 
-  private FollowerReads followerReads(String group, GroupReplica here) {
+  /** The number of reads of groups that this node follows, by who answered them. */
+  public Map<String, Long> followerReads() {
+    return Map.of("follower", answeredHere.sum(), "leader", leftToLeader.sum());
+  }
+
+  private FollowerReads readsFrom(String group, GroupReplica here) {
     return new FollowerReads(
+        here,
         () ->
             atLeader(
                     group,

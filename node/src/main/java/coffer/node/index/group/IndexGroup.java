@@ -2,6 +2,7 @@ package coffer.node.index.group;
 
 import coffer.kms.key.KeyStates;
 import coffer.kms.stage.StageFailure;
+import coffer.kms.stage.Timeouts;
 import coffer.node.index.call.CallId;
 import coffer.node.index.call.GroupReplica;
 import coffer.node.index.call.IndexCall;
@@ -71,6 +72,7 @@ public final class IndexGroup implements GroupReplica {
   private final Executor reader;
   private final AtomicInteger writing = new AtomicInteger();
   private final ReadLimiter reads = new ReadLimiter(WAITING_MAX);
+  private final AppliedWaits waits;
   private final CommitKeys keys;
   private volatile Optional<Supplier<CompletionStage<Void>>> keyRefresh = Optional.empty();
   private volatile Predicate<PlacedBlob> redundant = _ -> true;
@@ -102,6 +104,10 @@ public final class IndexGroup implements GroupReplica {
     var blocking = DispatcherSelector.fromConfig(DISPATCHER);
     reader = system.dispatchers().lookup(blocking);
     var answers = system.executionContext();
+    waits = new AppliedWaits(() -> rows.applied().index(), Timeouts.SHORT::unless, answers);
+    if (!alone) {
+      rows.onApply(_ -> waits.advanced());
+    }
     actor =
         system.systemActorOf(
             IndexGroupActor.create(
@@ -169,7 +175,8 @@ public final class IndexGroup implements GroupReplica {
           write(ring, id).thenCompose(reply -> passed(log.spread()).thenApply(passed -> reply));
       case IndexCall.Write write ->
           keyRefresh.isEmpty() ? write(write, id) : writeWithFreshKeys(write, id);
-      case IndexCall.Read read -> read(read);
+      case IndexCall.Barrier(var asker) when asker.isPresent() -> readIndex(asker.get());
+      case IndexCall.Read read -> read(read, log::readBarrier);
     };
   }
 
@@ -269,10 +276,11 @@ public final class IndexGroup implements GroupReplica {
   }
 
   /** A linearizable read. */
-  private CompletionStage<IndexReply> read(IndexCall.Read call) {
+  private CompletionStage<IndexReply> read(
+      IndexCall.Read call, Supplier<CompletionStage<Void>> barrier) {
     return counted(
         () ->
-            passed(barrier(call))
+            passed(barrier.get())
                 .thenCompose(passed -> readNowOrSoon(call, view -> answer(view, call))));
   }
 
@@ -280,10 +288,21 @@ public final class IndexGroup implements GroupReplica {
     return GroupQuotas.answers(call) ? quotas.answer(call) : CallDecisions.read(view, call);
   }
 
-  private CompletionStage<Void> barrier(IndexCall.Read call) {
-    return call instanceof IndexCall.Barrier(var asker) && asker.isPresent()
-        ? log.readBarrier(asker.get())
-        : log.readBarrier();
+  /** The position that a follower's reads will wait for. */
+  private CompletionStage<IndexReply> readIndex(VoterTerm asker) {
+    return read(new IndexCall.Barrier(Optional.of(asker)), () -> log.readBarrier(asker))
+        .thenApply(
+            reply -> {
+              if (reply instanceof IndexReply.Applied(var index)) {
+                log.announceCommit(asker.voter(), index);
+              }
+              return reply;
+            });
+  }
+
+  @Override
+  public CompletionStage<Boolean> awaitApplied(long position) {
+    return waits.await(position);
   }
 
   @Override

@@ -56,6 +56,12 @@ public interface ReplicatedLog {
   CompletionStage<Void> readBarrier(VoterTerm asker);
 
   /**
+   * Tells a follower as soon as possible that an entry is committed, since its reads wait for that.
+   * It would otherwise learn it with the next entry or heartbeat. Never blocks.
+   */
+  default void announceCommit(String peer, long index) {}
+
+  /**
    * The current term of this replica: it has not voted in a later one, and will not vote in an
    * earlier one. Empty while it is not running.
    */

@@ -19,8 +19,8 @@ final class FollowerReadsTest {
 
   private final List<CompletableFuture<Long>> questions = new ArrayList<>();
   private long now = 1;
-  private final FollowerReads reads = new FollowerReads(this::ask, () -> now);
   private final Rows rows = new Rows();
+  private final FollowerReads reads = new FollowerReads(rows, this::ask, () -> now);
 
   private CompletionStage<Long> ask() {
     var question = new CompletableFuture<Long>();
@@ -29,12 +29,22 @@ final class FollowerReadsTest {
   }
 
   private CompletableFuture<Optional<IndexReply>> read() {
-    return reads.read(rows, CALL).toCompletableFuture();
+    return reads.read(CALL).toCompletableFuture();
   }
 
   /** A replica that has applied the entries up to {@code applied}. */
   private static final class Rows implements GroupReplica {
+    final List<CompletableFuture<Boolean>> waits = new ArrayList<>();
     long applied = 5;
+
+    @Override
+    public CompletionStage<Boolean> awaitApplied(long position) {
+      if (position <= applied) {
+        return CompletableFuture.completedStage(true);
+      }
+      waits.add(new CompletableFuture<>());
+      return waits.getLast();
+    }
 
     @Override
     public CompletionStage<IndexReply> carryOut(IndexCall call, Optional<CallId> id) {
@@ -89,6 +99,7 @@ final class FollowerReadsTest {
   void laggingReplicaIsSkippedTemporarily() {
     var first = read();
     questions.get(0).complete(6L);
+    rows.waits.getFirst().complete(false);
     assertEquals(Optional.empty(), first.join());
     rows.applied = 6;
     now += Duration.ofMillis(19).toNanos();
@@ -100,6 +111,48 @@ final class FollowerReadsTest {
     assertEquals(Optional.of(REPLY), later.join());
     read();
     assertEquals(3, questions.size());
+  }
+
+  @Test
+  void readWaitsForTheLeadersPositionWithoutDelayingTheNextQuestion() {
+    var first = read();
+    var second = read();
+    questions.get(0).complete(6L);
+    assertFalse(first.isDone());
+    questions.get(1).complete(7L);
+    rows.applied = 6;
+    rows.waits.get(0).complete(true);
+    assertEquals(Optional.of(REPLY), first.join());
+    assertFalse(second.isDone());
+    rows.applied = 7;
+    rows.waits.get(1).complete(true);
+    assertEquals(Optional.of(REPLY), second.join());
+  }
+
+  @Test
+  void replicaThatStaysBehindIsSkippedEverLonger() {
+    for (int millis : List.of(20, 40, 80, 160, 320, 640, 1000, 1000)) {
+      missAndExpectPause(millis);
+    }
+    var caughtUp = read();
+    questions.getLast().complete(5L);
+    assertEquals(Optional.of(REPLY), caughtUp.join());
+    missAndExpectPause(20);
+    missAndExpectPause(40);
+  }
+
+  /** Lets two waits run out together. */
+  private void missAndExpectPause(int millis) {
+    int asked = questions.size();
+    var missed = List.of(read(), read());
+    questions.get(asked).complete(6L);
+    questions.get(asked + 1).complete(7L);
+    rows.waits.forEach(wait -> wait.complete(false));
+    missed.forEach(read -> assertEquals(Optional.empty(), read.join()));
+    now += Duration.ofMillis(millis - 1).toNanos();
+    assertEquals(Optional.empty(), read().getNow(Optional.of(REPLY)));
+    assertEquals(asked + 2, questions.size());
+    now += Duration.ofMillis(1).toNanos();
   }
 
   @Test

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -146,6 +147,7 @@ final class IndexClientTest {
     call(0, new IndexCall.DeleteBucket(BUCKET));
     assertEquals(new IndexReply.OneBucket(Optional.empty()), call(1, find));
     assertEquals(3, cluster.sent);
+    assertEquals(Map.of("follower", 1L, "leader", 1L), cluster.nodes.get(1).client.followerReads());
   }
 
   @Test

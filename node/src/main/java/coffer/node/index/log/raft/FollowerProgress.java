@@ -5,6 +5,7 @@ import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongConsumer;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -40,11 +41,22 @@ final class FollowerProgress {
   private record Id(RaftGroupId group, RaftPeerId peer) {}
 
   private final Map<Id, FollowerInfo> infos = new ConcurrentHashMap<>();
+  private final Map<Id, LongConsumer> announcers = new ConcurrentHashMap<>();
 
   /** The last index at which the follower's log matches the leader's; -1 when unknown. */
   long matchIndex(RaftGroupId group, RaftPeerId peer) {
     var info = infos.get(new Id(group, peer));
     return info == null ? -1 : info.getMatchIndex();
+  }
+
+  /** Sets what {@link #announceCommit} calls for a follower. */
+  void announceWith(RaftGroupId group, RaftPeerId peer, LongConsumer announcer) {
+    announcers.put(new Id(group, peer), announcer);
+  }
+
+  /** As {@link RatisLog#announceCommit}. */
+  void announceCommit(RaftGroupId group, RaftPeerId peer, long index) {
+    announcers.getOrDefault(new Id(group, peer), _ -> {}).accept(index);
   }
 
   LeaderState watch(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {

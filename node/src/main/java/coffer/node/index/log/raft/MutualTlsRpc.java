@@ -1,6 +1,7 @@
 package coffer.node.index.log.raft;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import javax.net.ssl.SSLContext;
 import org.apache.ratis.conf.Parameters;
@@ -9,6 +10,7 @@ import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
@@ -17,6 +19,7 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.thirdparty.io.netty.buffer.ByteBufAllocator;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.ClientAuth;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.IdentityCipherSuiteFilter;
@@ -99,13 +102,18 @@ public final class MutualTlsRpc implements RpcType {
         };
       }
       joint.removeAppender(follower.getId()).forEach(LogAppender::stopAsync);
-      return new Appender(division, followers.watch(division, leader, follower), follower, gates);
+      var appender =
+          new Appender(division, followers.watch(division, leader, follower), follower, gates);
+      followers.announceWith(
+          division.getMemberId().getGroupId(), follower.getId(), appender::announceCommit);
+      return appender;
     }
   }
 
   /**
    * A log appender that waits for its own log's truncation, polls a follower less often while that
-   * installs a snapshot, and sends fewer heartbeats to a listener that has nothing to learn.
+   * installs a snapshot, sends fewer heartbeats to a listener that has nothing to learn, and sends
+   * each {@link CommitNotice}.
    */
   private static final class Appender extends GrpcLogAppender {
     private static final long SNAPSHOT_PAUSE_MS = 50;
@@ -113,6 +121,7 @@ public final class MutualTlsRpc implements RpcType {
     private static final long LISTENER_EXTRA_MS = 500;
 
     private final GatedServer gates;
+    private final CommitNotice notice = new CommitNotice();
 
     private long lastAsked = System.nanoTime() - SNAPSHOT_PAUSE_MS * 1_000_000;
 
@@ -136,6 +145,37 @@ public final class MutualTlsRpc implements RpcType {
         LockSupport.parkNanos(TRUNCATION_POLL_NANOS);
       }
       super.run();
+    }
+
+    private void announceCommit(long index) {
+      if (index > getFollower().getCommitIndex()) {
+        notice.want(Math.min(index, getRaftLog().getLastCommittedIndex()));
+        notifyLogAppender();
+      }
+    }
+
+    @Override
+    public boolean shouldSendAppendEntries() {
+      return notice.isDue(getFollower().getMatchIndex(), getFollower().getCommitIndex())
+          || super.shouldSendAppendEntries();
+    }
+
+    /**
+     * A notice names the last acknowledged entry as the previous one, so the follower commits up to
+     * there without waiting for later entries. The heartbeats of Ratis name none while entries are
+     * in flight, and then commit nothing.
+     */
+    @Override
+    public AppendEntriesRequestProto newAppendEntriesRequest(long call, boolean heartbeat)
+        throws RaftLogIOException {
+      long matched = getFollower().getMatchIndex();
+      if (!notice.isDue(matched, getFollower().getCommitIndex())) {
+        return super.newAppendEntriesRequest(call, heartbeat);
+      }
+      notice.sent(Math.min(matched, getRaftLog().getLastCommittedIndex()));
+      return getLeaderState()
+          .newAppendEntriesRequestProto(
+              getFollower(), List.of(), getRaftLog().getTermIndex(matched), call);
     }
 
     /** Only voters hold elections, so nothing depends on how soon a listener misses its leader. */

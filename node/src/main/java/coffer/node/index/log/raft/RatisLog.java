@@ -28,6 +28,7 @@ import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
@@ -233,6 +234,11 @@ public final class RatisLog implements ReplicatedLog {
                 .filter(others -> others.size() <= 2 && others.contains(asker.voter()))
                 .isPresent();
     return majority ? CompletableFuture.completedStage(null) : readBarrier();
+  }
+
+  @Override
+  public void announceCommit(String peer, long index) {
+    followers.announceCommit(group, RaftPeerId.valueOf(peer), index);
   }
 
   /**
