@@ -54,7 +54,8 @@ final class ThreadsTest {
           """
           AdminApi JobCalls SqsEndpoint ForwardedMessages Webhooks SiteTrial BlobRead Feeds
           TraceRoutes MembershipHandler Greetings JoinServer CapacityCalls RecoveryHandler IndexNode
-          RotationMember OwnShare PeerSurvey GroupHistories MembershipChanges Rewrapping ReencryptObject\
+          RotationMember OwnShare PeerSurvey GroupHistories MembershipChanges Rewrapping ReencryptObject
+          VacantPartitions\
           """,
           "the parts of one run or transfer, side by side",
           """

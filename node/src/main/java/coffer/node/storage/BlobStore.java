@@ -53,4 +53,14 @@ public interface BlobStore {
 
   /** Deletes all pieces of the blobs on every node that is reachable now. */
   CompletionStage<Void> delete(Scope scope, List<String> blobIds);
+
+  /**
+   * As {@link #delete}, but only on the nodes that may hold a piece. Each node takes the batches in
+   * order and at its own pace, so the caller may go on before this one is done.
+   *
+   * @return false if a node was left out because the batch was no longer due
+   */
+  default CompletionStage<Boolean> collect(DueGarbage garbage) {
+    return delete(garbage.scope(), garbage.blobIds()).thenApply(_ -> true);
+  }
 }

@@ -8,6 +8,7 @@ import coffer.node.runtime.clock.ClockStability;
 import coffer.node.runtime.clock.NodeClock;
 import coffer.node.runtime.clock.QueueHead;
 import coffer.node.storage.BlobStore;
+import coffer.node.storage.DueGarbage;
 import coffer.node.storage.disk.LocalBlobs;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -71,7 +71,7 @@ final class GarbageCollection {
   private final boolean standalone;
   private final ClockStability sinceStart;
   private final long startedAt;
-  private final LongAdder collected = new LongAdder();
+  private final PendingBatches pending;
 
   /** What this node knows of a group since it began to lead it. */
   private record Led(ClockStability steady, QueueHead head) {}
@@ -100,6 +100,7 @@ final class GarbageCollection {
     this.trustedTime = trustedTime;
     this.nanoTime = nanoTime;
     this.standalone = standalone;
+    pending = new PendingBatches(index);
     sinceStart = new ClockStability(clock, nanoTime);
     var _ = sinceStart.steadyFor(Duration.ZERO, 0);
     startedAt = nanoTime.getAsLong();
@@ -116,6 +117,8 @@ final class GarbageCollection {
   }
 
   private synchronized int collect(Duration graceMax) {
+    // Only a failed pass leaves batches behind.
+    pending.finish();
     long before = collected();
     var passes = new HashMap<String, Pass>();
     boolean more = true;
@@ -129,6 +132,7 @@ final class GarbageCollection {
         }
       }
     }
+    pending.finish();
     return (int) (collected() - before);
   }
 
@@ -139,7 +143,7 @@ final class GarbageCollection {
 
   /** The number of blobs that were deleted since the start. */
   long collected() {
-    return collected.sum();
+    return pending.collected();
   }
 
   /** As {@link #collect} if room is scarce; otherwise does nothing. */
@@ -155,15 +159,15 @@ final class GarbageCollection {
 
   /**
    * One walk over a group's garbage, from the oldest on. The head of the queue stops at the first
-   * blob that is spared, and the walk goes on behind it.
+   * blob that is spared or waits for a slow node, and the walk goes on behind it.
    */
   private final class Pass {
     private final String group;
     private final Led led;
 
     /**
-     * The spared rows that the next listing repeats. A listing starts at a date, and all parts of
-     * an object have the same one.
+     * The passed rows that the next listing may repeat. A listing starts at a date, and all parts
+     * of an object have the same one.
      */
     private final Set<Garbage> repeated = new HashSet<>();
 
@@ -195,6 +199,7 @@ final class GarbageCollection {
           listed.stream()
               .filter(blob -> isDue(blob, now.get(), kept) && !repeated.contains(blob))
               .filter(blob -> steady.isPresent() || blob.since().isBefore(now.get()))
+              .limit(BATCH)
               .toList();
       if (due.isEmpty()) {
         return false;
@@ -204,21 +209,34 @@ final class GarbageCollection {
       if (spared.isEmpty()) {
         return false;
       }
-      delete(ids.stream().filter(id -> !spared.get().contains(id)).toList());
-      due.forEach(blob -> advance(blob, spared.get().contains(blob.runId()), now.get()));
+      boolean gone = delete(ids.stream().filter(id -> !spared.get().contains(id)).toList(), kept);
+      due.forEach(blob -> advance(blob, !gone || spared.get().contains(blob.runId()), now.get()));
       return due.size() >= BATCH;
     }
 
-    private void delete(List<String> ids) {
-      if (!ids.isEmpty()) {
-        blobs.delete(Scope.parse(group), ids).toCompletableFuture().join();
-        index.collected(group, ids).toCompletableFuture().join();
-        collected.add(ids.size());
+    /**
+     * Returns whether the rows are gone already. After a grace period of seconds, as after a leak,
+     * pieces may still be on their way to any node, so all nodes are told.
+     */
+    private boolean delete(List<String> ids, Duration kept) {
+      if (ids.isEmpty()) {
+        return true;
       }
+      var scope = Scope.parse(group);
+      return pending.add(
+          group,
+          ids,
+          kept.compareTo(URGENT_GRACE) <= 0
+              ? blobs.delete(scope, ids).thenApply(_ -> true)
+              : blobs.collect(new DueGarbage(scope, ids, kept, this::mayDelete)));
     }
 
-    private void advance(Garbage blob, boolean spared, Instant now) {
-      if (spared) {
+    private boolean mayDelete() {
+      return index.leads(group) && !held.getAsBoolean();
+    }
+
+    private void advance(Garbage blob, boolean stays, Instant now) {
+      if (stays) {
         repeated.add(blob);
       }
       // The walk never moves to a date in the future, since new garbage would come before it.
@@ -228,7 +246,7 @@ final class GarbageCollection {
       if (beyondHead.isEmpty()) {
         led.head().advanceTo(blob.since());
       }
-      if (spared || beyondHead.isPresent()) {
+      if (stays || beyondHead.isPresent()) {
         beyondHead = Optional.of(blob.since());
       }
     }

@@ -11,12 +11,14 @@ import coffer.node.storage.BlobId;
 import coffer.node.storage.BlobReader;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.BlobWriter;
+import coffer.node.storage.DueGarbage;
 import coffer.node.storage.Spool;
 import coffer.node.storage.disk.DamageReports;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.node.storage.disk.StandaloneBlobStore;
 import coffer.node.storage.replica.ChunkCalls;
 import coffer.node.storage.replica.FileSupport;
+import coffer.node.storage.replica.GarbageQueues;
 import coffer.node.storage.replica.MinRedundancy;
 import coffer.node.storage.replica.PieceWriters;
 import coffer.node.storage.replica.Pieces;
@@ -49,6 +51,7 @@ public final class LayoutBlobStore implements BlobStore {
   private final MinRedundancy minimum;
   private final CodedWrites writes;
   private final PieceReader.Parts reads;
+  private final GarbageQueues garbage;
   private volatile Optional<Consumer<PlacedBlob>> placements = Optional.empty();
 
   /**
@@ -81,6 +84,7 @@ public final class LayoutBlobStore implements BlobStore {
     this.suspects = suspects;
     disk = new StandaloneBlobStore(local);
     writes = new CodedWrites(resources, minimum);
+    garbage = new GarbageQueues(local, calls, view, resources.nanoTime());
     var pieces = new Pieces(local, calls, view);
     reads =
         new PieceReader.Parts(
@@ -242,6 +246,11 @@ public final class LayoutBlobStore implements BlobStore {
     } else {
       calls.verify(placed.node(), placed.piece().text(), good);
     }
+  }
+
+  @Override
+  public CompletionStage<Boolean> collect(DueGarbage due) {
+    return garbage.add(due);
   }
 
   /** Nodes that are down collect the blobs as garbage later. */

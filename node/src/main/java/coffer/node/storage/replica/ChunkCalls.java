@@ -21,6 +21,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -296,6 +297,11 @@ public final class ChunkCalls {
       all = all.thenCompose(nothing -> done(call(to, path(ChunkPaths.DELETE), body, TIMEOUT)));
     }
     return all;
+  }
+
+  /** The {@link VacantPartitions} of a node. Releases up to 0.4.0 refuse the call. */
+  CompletionStage<BitSet> vacant(Member from) {
+    return call(from, path(ChunkPaths.VACANT), NO_BYTES, TIMEOUT).thenApply(BitSet::valueOf);
   }
 
   /**

@@ -20,6 +20,7 @@ import coffer.node.storage.replica.ChunkRequest.PiecesOf;
 import coffer.node.storage.replica.ChunkRequest.Read;
 import coffer.node.storage.replica.ChunkRequest.ReadRange;
 import coffer.node.storage.replica.ChunkRequest.Sums;
+import coffer.node.storage.replica.ChunkRequest.Vacant;
 import coffer.node.storage.replica.ChunkRequest.Verify;
 import coffer.node.storage.replica.ChunkRequest.Write;
 import coffer.store.HeapShare;
@@ -64,6 +65,7 @@ public final class ChunkHandler implements PeerHandler {
   private static final Answer.Whole DONE = new Answer.Whole(NO_BYTES);
 
   private final LocalBlobs local;
+  private final VacantPartitions vacant;
   private final DamageReports suspects;
   private final LongSupplier nanoTime;
   private final long bytesMax;
@@ -95,6 +97,7 @@ public final class ChunkHandler implements PeerHandler {
   public ChunkHandler(
       LocalBlobs local, DamageReports suspects, LongSupplier nanoTime, long bytesMax) {
     this.local = local;
+    vacant = new VacantPartitions(local, VacantPartitions.WAIT_MAX);
     this.suspects = suspects;
     this.nanoTime = nanoTime;
     this.bytesMax = bytesMax;
@@ -137,6 +140,7 @@ public final class ChunkHandler implements PeerHandler {
       case ReadRange(var blobId, var range) ->
           local.readRange(blobId, range).thenApply(Answer.Whole::new);
       case Delete(var blobIds) -> delete(blobIds).thenApply(nothing -> DONE);
+      case Vacant _ -> vacant.find().thenApply(bits -> new Answer.Whole(bits.toByteArray()));
       case Held(var blobIds) -> local.held(blobIds).thenApply(ChunkHandler::numbers);
       case PiecesOf(var blobIds) ->
           local.pieces(blobIds).thenApply(PieceList::encode).thenApply(Answer.Whole::new);

@@ -12,6 +12,7 @@ final class ChunkPaths {
   static final String READ = "read";
   static final String RANGE = "range";
   static final String DELETE = "delete";
+  static final String VACANT = "vacant";
   static final String HELD = "held";
   static final String VERIFY = "verify";
   static final String PIECES = "pieces";

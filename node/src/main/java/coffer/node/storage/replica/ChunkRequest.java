@@ -36,6 +36,8 @@ sealed interface ChunkRequest {
 
   record Delete(List<String> blobIds) implements ChunkRequest {}
 
+  record Vacant() implements ChunkRequest {}
+
   record Held(List<String> blobIds) implements ChunkRequest {}
 
   record PiecesOf(List<String> blobIds) implements ChunkRequest {}
@@ -93,6 +95,10 @@ sealed interface ChunkRequest {
       case ChunkPaths.DELETE -> {
         require(parts.length == 1 && query.isEmpty());
         yield new Delete(blobIds(body));
+      }
+      case ChunkPaths.VACANT -> {
+        require(parts.length == 1 && query.isEmpty());
+        yield new Vacant();
       }
       case ChunkPaths.HELD -> {
         require(parts.length == 1 && query.isEmpty());

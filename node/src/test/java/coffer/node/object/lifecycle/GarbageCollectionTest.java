@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import coffer.node.index.ObjectIndex;
 import coffer.node.index.record.Garbage;
 import coffer.node.storage.BlobStore;
+import coffer.node.storage.DueGarbage;
 import coffer.node.storage.disk.LocalBlobs;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 final class GarbageCollectionTest {
@@ -37,6 +39,8 @@ final class GarbageCollectionTest {
   private final Set<String> reading = new TreeSet<>();
   private boolean nodeIsSilent;
   private int asked;
+  private Function<DueGarbage, CompletableFuture<Boolean>> nodes =
+      _ -> CompletableFuture.completedFuture(true);
   private final GarbageCollection blob =
       new GarbageCollection(
           index(),
@@ -212,6 +216,52 @@ final class GarbageCollectionTest {
   }
 
   @Test
+  void slowNodeHoldsUpOnlyTheRowsOfItsBatches() {
+    int batches = PendingBatches.BATCHES_MAX + 1;
+    for (int i = 1; i < 500 * batches; i++) {
+      garbage.add(new Garbage("blob" + i, NOW.minusSeconds(700).minusMillis(i / 1200)));
+    }
+    int rows = garbage.size();
+    var slowNode = new CompletableFuture<Boolean>();
+    var sent = new ArrayList<String>();
+    nodes =
+        due -> {
+          assertEquals(rows, garbage.size());
+          sent.addAll(due.blobIds());
+          if (sent.size() == 500 * batches) {
+            slowNode.complete(true);
+          }
+          return slowNode;
+        };
+    settle();
+    assertEquals(500 * batches, blob.collect());
+    assertEquals(List.of("young"), garbage.stream().map(Garbage::runId).toList());
+  }
+
+  @Test
+  void batchThatAHoldHasStoppedIsRepeated() {
+    garbage.add(new Garbage("lost", NOW.minusSeconds(700)));
+    settle();
+    nodes =
+        due -> {
+          held = true;
+          return CompletableFuture.completedFuture(due.stillDue().getAsBoolean());
+        };
+    assertEquals(0, blob.collect());
+    held = false;
+    nodes = due -> CompletableFuture.completedFuture(due.stillDue().getAsBoolean());
+    assertEquals(2, blob.collect());
+  }
+
+  @Test
+  void afterALeakAllNodesAreTold() {
+    settle();
+    nodes = _ -> CompletableFuture.failedFuture(new AssertionError("only some nodes are told"));
+    assertEquals(2, blob.collectUrgently());
+    assertEquals(Set.of("lost", "used"), stored);
+  }
+
+  @Test
   void nothingIsDeletedWhileReadsAreUnknown() {
     settle();
     nodeIsSilent = true;
@@ -266,6 +316,10 @@ final class GarbageCollectionTest {
             (proxy, method, arguments) ->
                 switch (method.getName()) {
                   case "delete" -> deleted((List<?>) arguments[1]);
+                  case "collect" -> {
+                    var due = (DueGarbage) arguments[0];
+                    yield deleted(due.blobIds()).thenCompose(_ -> nodes.apply(due));
+                  }
                   default -> throw new UnsupportedOperationException(method.getName());
                 });
   }
