@@ -6,6 +6,7 @@ import coffer.node.index.call.IndexReply;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.level.FeatureLevel;
+import coffer.node.peer.placement.GroupDirectory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -64,12 +65,8 @@ public final class Announcement {
             Map.of(),
             calls,
             peer -> Optional.empty(),
-            group -> group.equals(BucketGroups.REGION) ? known : ofGroup(known, group),
+            group -> GroupDirectory.of(known).holders(group, known),
             IndexClient.Pauses.REAL,
             System::nanoTime));
-  }
-
-  private static List<Member> ofGroup(List<Member> members, String group) {
-    return members.stream().filter(each -> BucketGroups.ofZone(each.zone()).equals(group)).toList();
   }
 }

@@ -3,7 +3,8 @@ package coffer.node.index;
 import coffer.node.index.call.IndexCalls;
 import coffer.node.index.group.IndexGroup;
 import coffer.node.index.quota.Quotas;
-import coffer.node.peer.Member;
+import coffer.node.peer.placement.GroupDirectory;
+import coffer.node.peer.placement.Scope;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.bucket.BucketKind;
@@ -11,7 +12,6 @@ import coffer.store.bucket.BucketNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -53,8 +53,9 @@ final class BucketGroups {
         if (named.isEmpty()) {
           yield Optional.empty();
         }
-        if (!zones().contains(named.get())) {
-          if (!members.get().complete()) {
+        boolean complete = members.get().complete();
+        if (members.get().groups().find(ofZone(named.get())).isEmpty()) {
+          if (!complete) {
             throw new StoreException(Failure.UNAVAILABLE);
           }
           yield Optional.empty();
@@ -68,7 +69,8 @@ final class BucketGroups {
   List<String> of(BucketKind kind) {
     return switch (kind) {
       case GENERAL_PURPOSE -> List.of(REGION);
-      case DIRECTORY -> zones().stream().map(BucketGroups::ofZone).toList();
+      case DIRECTORY ->
+          members.map(known -> ofZones(known.groups())).orElseGet(() -> List.of(ownZone()));
     };
   }
 
@@ -86,15 +88,10 @@ final class BucketGroups {
         () -> of(BucketKind.DIRECTORY));
   }
 
-  private TreeSet<String> zones() {
-    var zones = new TreeSet<String>();
-    zones.add(zone);
-    members.ifPresent(known -> known.all().forEach(member -> zones.add(member.zone())));
-    return zones;
-  }
-
-  /** Whether a node holds a replica of the group, or is about to. */
-  static boolean hasReplica(Member node, String group) {
-    return group.equals(REGION) || group.equals(ofZone(node.zone()));
+  private static List<String> ofZones(GroupDirectory directory) {
+    return directory.groups().stream()
+        .filter(group -> group.scope() instanceof Scope.Zone)
+        .map(GroupDirectory.Group::name)
+        .toList();
   }
 }

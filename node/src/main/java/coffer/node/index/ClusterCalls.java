@@ -26,6 +26,7 @@ import coffer.node.peer.PeerHandler;
 import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.level.LevelKeeper;
 import coffer.node.peer.level.Sighting;
+import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.PlacedBlob;
 import coffer.worker.Workers;
 import java.nio.file.Path;
@@ -49,7 +50,6 @@ final class ClusterCalls {
   private static final Duration TERM_TIMEOUT = Duration.ofMillis(400);
   private static final Duration RISE_TIMEOUT = Duration.ofSeconds(5);
   private static final byte[] NOTHING = {};
-  private static final String ZONE_PREFIX = BucketGroups.ofZone("");
 
   private final IndexNode.Cluster settings;
   private final ReplicatedMembers members;
@@ -175,15 +175,14 @@ final class ClusterCalls {
   }
 
   private boolean isOnlyMember(String group) {
-    return candidates(group).stream().noneMatch(other -> BucketGroups.hasReplica(other, group));
+    var others = candidates(group);
+    // Among them may be seeds, which the rows do not list yet.
+    return GroupDirectory.of(others).holders(group, others).isEmpty();
   }
 
   /** The other nodes that may know the group's leader. */
   private List<Member> candidates(String group) {
-    var known =
-        group.startsWith(ZONE_PREFIX)
-            ? members.ofZone(group.substring(ZONE_PREFIX.length()))
-            : members.all();
+    var known = members.groups().holders(group, members.all());
     var byId = new LinkedHashMap<String, Member>();
     known.forEach(member -> byId.put(member.nodeId(), member));
     if (!members.complete()) {

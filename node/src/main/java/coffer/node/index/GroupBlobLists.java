@@ -4,6 +4,7 @@ import coffer.node.index.database.GroupBlobs;
 import coffer.node.index.row.ListEntry;
 import coffer.node.index.row.StoredShare;
 import coffer.node.peer.partition.BlobList;
+import coffer.node.peer.partition.CheckedBlobList;
 import coffer.node.peer.partition.Digest;
 import coffer.node.peer.partition.ListedBlob;
 import coffer.node.peer.partition.Share;
@@ -20,6 +21,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** The blobs of the groups that this node has a replica of, as one list. */
@@ -50,12 +52,17 @@ public final class GroupBlobLists implements BlobList {
    */
   public GroupBlobLists(List<GroupRows> rows, Supplier<CompletionStage<Void>> barrier) {
     this.barrier = barrier;
-    groups = rows.stream().map(one -> new Group(Scope.parse(one.group()), one.listed())).toList();
+    groups = rows.stream().map(one -> new Group(one.scope(), one.listed())).toList();
   }
 
-  /** A view without a state of its own. */
+  /** The list of all groups that may place blobs on the node, without a state of its own. */
   public static BlobList of(IndexNode index) {
-    return new GroupBlobLists(GroupRows.of(index), index::caughtUp);
+    var rows = GroupRows.of(index);
+    var self = index.view().self();
+    return new CheckedBlobList(
+        new GroupBlobLists(rows, index::caughtUp),
+        rows.stream().map(GroupRows::group).collect(Collectors.toUnmodifiableSet()),
+        () -> index.directory().placingOn(self));
   }
 
   @Override

@@ -12,6 +12,7 @@ import coffer.node.index.row.RowCursor;
 import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.StoredShare;
 import coffer.node.peer.partition.Digest;
+import coffer.node.peer.placement.Scope;
 import coffer.store.bucket.Bucket;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -37,6 +38,7 @@ public final class GroupRows {
   private static final long GLANCE_BYTES = 2 << 20;
 
   private final String group;
+  private final Scope scope;
   private final IndexRows rows;
   private final Supplier<Doubts> doubts;
 
@@ -81,11 +83,13 @@ public final class GroupRows {
     }
   }
 
+  /** The rows of the group that is named like its scope. */
   public GroupRows(String group, IndexRows rows) {
-    this(group, rows, () -> Doubts.NONE);
+    this(group, Scope.parse(group), rows, () -> Doubts.NONE);
   }
 
-  private GroupRows(String group, IndexRows rows, Supplier<Doubts> doubts) {
+  private GroupRows(String group, Scope scope, IndexRows rows, Supplier<Doubts> doubts) {
+    this.scope = scope;
     this.doubts = doubts;
     this.group = group;
     this.rows = rows;
@@ -93,16 +97,26 @@ public final class GroupRows {
 
   /** The rows of the region, then those of the node's zone. */
   public static List<GroupRows> of(IndexNode index) {
+    var directory = index.directory();
     return index.replicas().stream()
         .map(
             replica ->
-                new GroupRows(replica.group(), (IndexRows) replica.rows(), replica.log()::doubts))
+                new GroupRows(
+                    replica.group(),
+                    directory.find(replica.group()).orElseThrow().scope(),
+                    (IndexRows) replica.rows(),
+                    replica.log()::doubts))
         .toList();
   }
 
   /** The name of the group. */
   public String group() {
     return group;
+  }
+
+  /** Where the blobs of these rows are placed. */
+  public Scope scope() {
+    return scope;
   }
 
   /** Whether another replica has applied other entries; never blocks. */

@@ -28,6 +28,7 @@ import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerHandler;
 import coffer.node.peer.level.ClusterLevel;
+import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.PlacedBlob;
 import coffer.node.runtime.rocksdb.BlobCollector;
 import coffer.node.runtime.rocksdb.DatabaseState;
@@ -346,6 +347,13 @@ public final class IndexNode implements AutoCloseable {
   /** The members of the cluster; empty for a standalone node. */
   public Optional<Members> members() {
     return cluster.map(ClusterCalls::members);
+  }
+
+  /** All groups of the store, as this node's rows list them. Never blocks. */
+  public GroupDirectory directory() {
+    return cluster
+        .map(others -> others.members().groups())
+        .orElseGet(() -> GroupDirectory.of(view.all()));
   }
 
   /** The members and the places of blobs; a standalone node is its only member. */

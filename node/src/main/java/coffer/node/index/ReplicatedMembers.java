@@ -14,6 +14,7 @@ import coffer.node.peer.Roster;
 import coffer.node.peer.level.ClusterLevel;
 import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.level.Levels;
+import coffer.node.peer.placement.GroupDirectory;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -36,6 +37,8 @@ final class ReplicatedMembers implements Members {
 
   /** The rows, with the addresses to dial. */
   private volatile NavigableMap<String, Member> located = new TreeMap<>();
+
+  private volatile GroupDirectory groups = GroupDirectory.of(List.of());
 
   private final ClusterLevel level = new ClusterLevel();
   private Levels levels = Levels.NONE;
@@ -114,12 +117,18 @@ final class ReplicatedMembers implements Members {
     var dialled = new TreeMap<>(next);
     dialled.replaceAll((_, row) -> addresses.locate(row));
     located = dialled;
+    // Before the rows, so that whoever finds them complete sees all groups.
+    groups = GroupDirectory.of(all());
     rows = next;
     if (complete()) {
       addresses.list(next.values());
     }
     var now = all();
     listeners.forEach(listener -> listener.accept(now));
+  }
+
+  GroupDirectory groups() {
+    return groups;
   }
 
   ClusterLevel level() {

@@ -16,6 +16,7 @@ import coffer.node.index.row.RowKeys;
 import coffer.node.index.salvage.GroupKeys;
 import coffer.node.index.salvage.GroupRecovery;
 import coffer.node.peer.Member;
+import coffer.node.peer.placement.GroupDirectory;
 import coffer.store.bucket.BucketNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -122,7 +123,7 @@ public final class StoppedIndex {
 
   /** Asks both sources, since either may be outdated. */
   static boolean isOnlyReplica(StoppedLog log, List<Member> otherNodes) throws IOException {
-    return otherNodes.stream().noneMatch(node -> BucketGroups.hasReplica(node, log.group()))
+    return GroupDirectory.of(otherNodes).holders(log.group(), otherNodes).isEmpty()
         && !log.hasOtherMembers();
   }
 

@@ -67,7 +67,7 @@ final class Count {
     this.duty = duty;
     this.known = known;
     this.listener = listener;
-    scope = Scope.parse(rows.group());
+    scope = rows.scope();
     patience = Patience.whileWanted(listener::isWanted);
     agreements = new Agreements(scope, duty, patience);
     verdict = new Verdict(duty.map(), scope);

@@ -134,7 +134,7 @@ public final class OwnShare {
   private List<Guess> guesses(Share share, Scope scope) {
     var uncoded = new ArrayList<Set<Scope>>(List.of(Set.of()));
     for (var rows : groups) {
-      var coded = Scope.parse(rows.group());
+      var coded = rows.scope();
       if (share.map().code(coded).isPresent()) {
         for (var others : List.copyOf(uncoded)) {
           uncoded.add(Stream.concat(others.stream(), Stream.of(coded)).collect(Collectors.toSet()));

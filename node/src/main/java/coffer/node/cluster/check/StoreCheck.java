@@ -79,7 +79,7 @@ public final class StoreCheck implements PeerHandler {
     } else if (question.deep() && question.bucket() == null) {
       verifyMirrors(sink);
     }
-    var own = groups.stream().filter(rows -> concerns(question, Scope.parse(rows.group())));
+    var own = groups.stream().filter(rows -> concerns(question, rows.scope()));
     here(own.toList(), question, sink);
     for (var zone : members.all().stream().map(Member::zone).distinct().sorted().toList()) {
       if (!zone.equals(members.self().zone()) && concerns(question, new Scope.Zone(zone))) {
@@ -126,7 +126,7 @@ public final class StoreCheck implements PeerHandler {
                     .formatted(members.self().zone())));
       }
       for (var rows : own) {
-        var holders = new Holders(copies, Scope.parse(rows.group()), members.map(), List.of());
+        var holders = new Holders(copies, rows.scope(), members.map(), List.of());
         new GroupCheck(rows, holders, keyGone, question, sink).run();
       }
     } catch (InterruptedException stopping) {

@@ -68,7 +68,7 @@ public final class Recoding {
   private Recoding(Parts parts, GroupRows rows) {
     this.parts = parts;
     this.rows = rows;
-    scope = Scope.parse(rows.group());
+    scope = rows.scope();
   }
 
   /**

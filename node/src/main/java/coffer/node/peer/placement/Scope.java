@@ -5,7 +5,7 @@ import coffer.store.bucket.Bucket;
 import java.util.List;
 import java.util.Optional;
 
-/** The nodes among which a bucket's data is placed; also the name of its index group. */
+/** The nodes among which a bucket's data is placed. {@link GroupDirectory} has its groups. */
 public sealed interface Scope {
 
   /** All nodes, for general purpose buckets. */
