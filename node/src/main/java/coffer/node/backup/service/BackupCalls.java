@@ -19,12 +19,8 @@ import coffer.node.storage.replica.Pieces;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -40,7 +36,7 @@ final class BackupCalls {
   /** The first byte of blobs that stay copies under a layout. */
   private static final String UNCODED = "04";
 
-  private static final String WAY_OUT =
+  static final String WAY_OUT =
       "start the nodes that are down, or use coffer recover if they are permanently lost";
   private static final String NOT_WRITTEN = "the rows were not written";
   private static final String OVERTAKEN =
@@ -54,14 +50,13 @@ final class BackupCalls {
   private final RestoreMark mark;
   private final RestoredBuckets buckets;
   private final PieceSearch search;
-
-  /** The node that has the saved files, by job and group. */
-  private final Map<String, Member> remote = new ConcurrentHashMap<>();
+  private final GroupHolders groups;
 
   BackupCalls(BackupService.Dependencies node, GarbageHold hold) {
     this.node = node;
     this.hold = hold;
     frozen = new FrozenIndexes(node.data(), node.index().backup(), hold);
+    groups = new GroupHolders(node.index()::directory, node.id(), node.others());
     secrets = new NodeSecrets(node.rootKey());
     mark = new RestoreMark(node.index().keyRing());
     buckets = new RestoredBuckets(node.index());
@@ -103,7 +98,7 @@ final class BackupCalls {
       }
       case NodeCall.Release(var job, var here) -> {
         hold.end(job);
-        remote.keySet().removeIf(known -> known.startsWith(job));
+        groups.release(job);
         frozen.release(job);
 
         yield here ? NOTHING : broadcast(new NodeCall.Release(job, true));
@@ -113,7 +108,7 @@ final class BackupCalls {
         if (forwarded) {
           throw new IOException("the index of " + group + " is damaged on this node too");
         }
-        yield forward(received, job, group);
+        yield groups.forward(received, job, group);
       }
       case NodeCall.Freeze(var job, var group) when isHere(group) -> {
         hold.renew(job);
@@ -127,7 +122,7 @@ final class BackupCalls {
           if (forwarded || !node.index().backup().awaitsReplacement(group)) {
             throw failed;
           }
-          yield forward(received, job, group);
+          yield groups.forward(received, job, group);
         }
       }
       case NodeCall.ListBlobs list when isSavedHere(list.job(), list.group()) ->
@@ -137,7 +132,7 @@ final class BackupCalls {
           frozen.read(job, group, name, offset, length);
       case NodeCall.ReportDamage damage when isSavedHere(damage.job(), damage.group()) ->
           NodeCall.JSON.writeValueAsBytes(replace(damage));
-      case NodeCall.ReportDamage damage -> forward(received, damage.job(), damage.group());
+      case NodeCall.ReportDamage damage -> groups.forward(received, damage.job(), damage.group());
       case NodeCall.Succeeded(var backup) -> {
         backup.save(node.index().keyRing());
         yield NOTHING;
@@ -162,12 +157,12 @@ final class BackupCalls {
         yield changed(mark.write(progress));
       }
       case NodeCall.EndRestore() -> changed(mark.remove());
-      case NodeCall.Freeze(var job, var group) -> forward(received, job, group);
-      case NodeCall.ListBlobs list -> forward(received, list.job(), list.group());
-      case NodeCall.ReadFile read -> forward(received, read.job(), read.group());
-      case NodeCall.IsEmpty(var group) -> forward(received, "", group);
-      case NodeCall.ReadChunks(var group, var wanted) -> chunks.read(Scope.parse(group), wanted);
-      case NodeCall.FindBlobs(var group, var blobs) -> search.find(Scope.parse(group), blobs);
+      case NodeCall.Freeze(var job, var group) -> groups.forward(received, job, group);
+      case NodeCall.ListBlobs list -> groups.forward(received, list.job(), list.group());
+      case NodeCall.ReadFile read -> groups.forward(received, read.job(), read.group());
+      case NodeCall.IsEmpty(var group) -> groups.forward(received, "", group);
+      case NodeCall.ReadChunks(var group, var wanted) -> chunks.read(groups.scope(group), wanted);
+      case NodeCall.FindBlobs(var group, var blobs) -> search.find(groups.scope(group), blobs);
       case NodeCall.FileKey(var stored, var rootKey) -> secrets.of(rootKey).fileKey(stored);
       case NodeCall.Seal(var digest, var rootKey) ->
           NodeCall.JSON.writeValueAsBytes(secrets.of(rootKey).seal(digest));
@@ -198,12 +193,12 @@ final class BackupCalls {
         yield NodeCall.JSON.writeValueAsBytes(
             objects(from).plan(target, ids, call.bytes(), buckets.keys()));
       }
-      case NodeCall.PlanObjects plan -> forward(received, "", plan.target().group());
+      case NodeCall.PlanObjects plan -> groups.forward(received, "", plan.target().group());
       case NodeCall.WriteObjects(var from, var target, var ids) ->
           refused(objects(from).write(target, ids, call.bytes()));
       case NodeCall.WriteChunks(var group, var written) -> {
         requireKnown(written);
-        restored.write(Scope.parse(group), written, call.data());
+        restored.write(groups.scope(group), written, call.data());
         yield NOTHING;
       }
     };
@@ -251,18 +246,11 @@ final class BackupCalls {
   }
 
   private Description describe() throws IOException {
-    var zones = new TreeSet<String>();
-    zones.add(node.zone());
-    node.others()
-        .ifPresent(others -> others.members().all().forEach(member -> zones.add(member.zone())));
-    var groups = new ArrayList<String>();
-    zones.forEach(zone -> groups.add(new Scope.Zone(zone).id()));
-    groups.add(new Scope.Region().id());
     return new Description(
         node.cluster(),
         node.id(),
         node.zone(),
-        groups,
+        groups.inOrderOfSaving(),
         node.others().isEmpty(),
         node.index().backup().unbound(),
         secrets.recognition(),
@@ -304,7 +292,7 @@ final class BackupCalls {
   }
 
   private boolean isSavedHere(String job, String group) {
-    return isHere(group) && !remote.containsKey(job + " " + group);
+    return isHere(group) && !groups.isSavedElsewhere(job, group);
   }
 
   private boolean isHere(String group) {
@@ -335,32 +323,7 @@ final class BackupCalls {
     return NOTHING;
   }
 
-  private byte[] forward(byte[] received, String job, String group) throws IOException {
-    var others =
-        node.others().orElseThrow(() -> new IOException("this node has no group " + group));
-    var known = remote.get(job + " " + group);
-    var failure =
-        new IOException("no node of " + group + " answers, or they have no quorum: " + WAY_OUT);
-    for (var member :
-        known != null ? List.of(known) : Scope.parse(group).among(others.members().all())) {
-      if (member.nodeId().equals(node.id())) {
-        continue;
-      }
-      try {
-        var answer = call(others, member, received);
-        if (!job.isEmpty()) {
-          remote.put(job + " " + group, member);
-        }
-        return answer;
-      } catch (PeerException failed) {
-        failure.addSuppressed(failed);
-      }
-    }
-    throw failure;
-  }
-
-  private static byte[] call(BackupService.Others others, Member member, byte[] body)
-      throws IOException {
+  static byte[] call(BackupService.Others others, Member member, byte[] body) throws IOException {
     return done(
         others.calls().call(member, BackupService.PATH, body, TIMEOUT),
         "node " + member.nodeId() + " did not answer");

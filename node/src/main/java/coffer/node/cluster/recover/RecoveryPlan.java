@@ -2,6 +2,7 @@ package coffer.node.cluster.recover;
 
 import coffer.node.index.log.LogPosition;
 import coffer.node.peer.Member;
+import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.Scope;
 import java.util.Collection;
 import java.util.Comparator;
@@ -16,8 +17,10 @@ import java.util.stream.Collectors;
  *
  * @param silent the members that do not answer
  * @param lost the groups without a quorum that have a survivor
+ * @param directory the groups of all known members
  */
-record RecoveryPlan(List<Survivor> survivors, List<Member> silent, List<LostGroup> lost) {
+record RecoveryPlan(
+    List<Survivor> survivors, List<Member> silent, List<LostGroup> lost, GroupDirectory directory) {
   /** More elections than the old voters can have held unseen. */
   static final long TERMS_AHEAD = 1_000;
 
@@ -45,24 +48,25 @@ record RecoveryPlan(List<Survivor> survivors, List<Member> silent, List<LostGrou
   }
 
   /**
-   * @param known all members that any survivor knows
+   * @param known all members that any survivor knows, also the survivors
    */
   static RecoveryPlan of(List<Survivor> survivors, Collection<Member> known) {
     var ids = survivors.stream().map(each -> each.self().nodeId()).collect(Collectors.toSet());
+    var directory = GroupDirectory.of(known);
     var lost =
-        survivors.stream()
-            .flatMap(survivor -> survivor.replicas().stream())
-            .map(Survivor.Replica::group)
-            .distinct()
-            .sorted()
+        directory.groups().stream()
+            .map(GroupDirectory.Group::name)
             .flatMap(group -> lost(group, survivors).stream())
             .toList();
     var silent = known.stream().filter(member -> !ids.contains(member.nodeId())).toList();
-    return new RecoveryPlan(List.copyOf(survivors), silent, lost);
+    return new RecoveryPlan(List.copyOf(survivors), silent, lost, directory);
   }
 
   private static Optional<LostGroup> lost(String group, List<Survivor> survivors) {
     var holders = survivors.stream().filter(each -> each.replica(group).isPresent()).toList();
+    if (holders.isEmpty()) {
+      return Optional.empty();
+    }
     var source = mostAdvanced(group, holders);
     var answering = holders.stream().map(each -> each.self().raftPeer()).toList();
     var voters = source.log(group).voters();
@@ -113,8 +117,9 @@ record RecoveryPlan(List<Survivor> survivors, List<Member> silent, List<LostGrou
 
   /** The silent members of the lost groups, which leave the cluster. */
   List<Member> removed() {
+    var groups = lost.stream().flatMap(group -> directory.find(group.name).stream()).toList();
     return silent.stream()
-        .filter(member -> lost.stream().anyMatch(group -> Scope.parse(group.name).contains(member)))
+        .filter(member -> groups.stream().anyMatch(group -> group.isHeldBy(member)))
         .toList();
   }
 

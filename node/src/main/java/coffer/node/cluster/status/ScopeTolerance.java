@@ -4,6 +4,7 @@ import coffer.node.cluster.status.NodeStatus.Group;
 import coffer.node.cluster.topology.VoterPolicy;
 import coffer.node.folder.mirror.MirrorStatus;
 import coffer.node.peer.Member;
+import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.Margin;
 import coffer.node.peer.placement.Scope;
 import coffer.node.storage.drive.DriveStatus.State;
@@ -25,6 +26,7 @@ final class ScopeTolerance {
   private static final String REFUSED = "new objects would be refused";
 
   private final Scope scope;
+  private final List<GroupDirectory.Group> groups;
   private final Reports reports;
   private final Safeguards own;
   private final SlotMargins slots;
@@ -37,15 +39,17 @@ final class ScopeTolerance {
 
   private record Limit(Tolerance most, String reason) {}
 
-  private ScopeTolerance(Scope scope, Reports reports, Safeguards own) {
+  private ScopeTolerance(Scope scope, GroupDirectory directory, Reports reports, Safeguards own) {
     this.scope = scope;
+    groups = directory.in(scope);
     this.reports = reports;
     this.own = own;
     slots = new SlotMargins(scope, reports);
   }
 
-  static CanFail.OfScope of(Scope scope, Reports reports, BlobHealth blobs, Safeguards own) {
-    return new ScopeTolerance(scope, reports, own).decide(blobs);
+  static CanFail.OfScope of(
+      Scope scope, GroupDirectory directory, Reports reports, BlobHealth blobs, Safeguards own) {
+    return new ScopeTolerance(scope, directory, reports, own).decide(blobs);
   }
 
   private CanFail.OfScope decide(BlobHealth blobs) {
@@ -69,7 +73,10 @@ final class ScopeTolerance {
     boolean known = counted.isPresent() || reports.silent(scope);
     return new CanFail.OfScope(
         scope.id(),
-        scope instanceof Scope.Region || !reports.emptyGroups().contains(scope.id()),
+        scope instanceof Scope.Region
+            || !groups.stream()
+                .map(GroupDirectory.Group::name)
+                .allMatch(reports.emptyGroups()::contains),
         known ? now : null,
         target,
         known ? limit.orElse(null) : "the blobs have not all been counted yet",
@@ -170,13 +177,7 @@ final class ScopeTolerance {
 
   /** Notes the limits, and returns the target. */
   private Tolerance cluster(Margin stored) {
-    var voters = voters();
-    limit(
-        voters,
-        voters.nodes() == 0
-            ? "the index has no voter to spare"
-            : "the index has too few voters to spare",
-        "the index would have no quorum");
+    groups.forEach(this::needQuorum);
     limit(stored, "some objects have too few copies or shards", UNREADABLE);
     var reachable = slots.reachable();
     limit(reachable, "too few nodes or drives are in service", UNREADABLE);
@@ -283,21 +284,33 @@ final class ScopeTolerance {
     }
   }
 
-  private Margin voters() {
-    return reports.groups().stream()
-        .filter(group -> group.name().equals(scope.id()))
-        .findAny()
-        .map(
-            group ->
-                slots.of(
-                    group.voters().stream()
-                        .filter(id -> votes(id, group))
-                        .distinct()
-                        .collect(Collectors.toMap(id -> id, _ -> 1)),
-                    group.leader().isEmpty()
-                        ? group.voters().size()
-                        : group.voters().size() / 2 + 1))
-        .orElse(Margin.atMost(0));
+  /** If no node reports a group, any that answers may be needed for it. */
+  private void needQuorum(GroupDirectory.Group listed) {
+    var reported =
+        reports.groups().stream().filter(group -> group.name().equals(listed.name())).findAny();
+    var voters = reported.map(this::voters).orElse(Margin.atMost(0));
+    limit(
+        voters,
+        voters.nodes() == 0
+            ? "the index has no voter to spare"
+            : "the index has too few voters to spare",
+        "the index would have no quorum");
+    if (reported.isEmpty()) {
+      needAllBut(
+          reports.members().stream()
+              .filter(node -> listed.isHeldBy(node) && !reports.answers(node.nodeId()))
+              .toList(),
+          "no node reports the group " + listed.name() + " of the index");
+    }
+  }
+
+  private Margin voters(Group group) {
+    return slots.of(
+        group.voters().stream()
+            .filter(id -> votes(id, group))
+            .distinct()
+            .collect(Collectors.toMap(id -> id, _ -> 1)),
+        group.leader().isEmpty() ? group.voters().size() : group.voters().size() / 2 + 1);
   }
 
   /** Whether a voter could confirm the next write at once. */
