@@ -189,15 +189,15 @@ public final class IndexNode implements AutoCloseable {
       Room room,
       Workers workers) {
     var opened = new LinkedHashMap<String, IndexRows>();
-    var ofZone = BucketGroups.ofZone(zone);
     var cache = new RowCache(cacheBytes);
     var bound = new BoundRows(binding);
     try {
       StoppedIndex.requireEntries(dataDirectory, zone);
-      var folder = dataDirectory.resolve("index");
-      var regionRows = new IndexRows(folder.resolve(REGION), cache, bound.guard(REGION));
-      opened.put(REGION, regionRows);
-      opened.put(ofZone, new IndexRows(folder.resolve("zone"), cache, bound.guard(ofZone)));
+      StoppedIndex.folders(dataDirectory, zone)
+          .forEach(
+              (group, folder) ->
+                  opened.put(group, new IndexRows(folder, cache, bound.guard(group))));
+      var regionRows = Objects.requireNonNull(opened.get(REGION));
       var keyRing = new ReplicatedKeyRing(regionRows, cluster.isEmpty());
       var raft = dataDirectory.resolve("raft");
       var others =

@@ -53,7 +53,11 @@ public final class StoppedIndex {
     folders.values().removeIf(folder -> Files.notExists(folder.resolve("CURRENT")));
   }
 
-  private static Map<String, Path> folders(Path data, String zone) {
+  /**
+   * The folders of the rows by group, the region's first. A start opens just these, so a rotation
+   * cannot leave one of its groups under the old key.
+   */
+  static Map<String, Path> folders(Path data, String zone) {
     var folders = new LinkedHashMap<String, Path>();
     folders.put(REGION, data.resolve("index").resolve(REGION));
     folders.put(BucketGroups.ofZone(zone), data.resolve("index").resolve("zone"));
