@@ -3,6 +3,8 @@ package coffer.node.index.call;
 import coffer.kms.stage.Backoff;
 import coffer.node.index.log.raft.ReadBarriers;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -16,11 +18,12 @@ import org.jspecify.annotations.Nullable;
  * rows once these have applied it.
  *
  * <p>The leader sends its commit index along with its answer, so the wait is short. If it runs out,
- * the leader answers these reads, and also later ones for a while. That pause grows with each miss
- * in a row, so that few reads wait in vain on a follower that stays behind.
+ * or the entry is not flushed here yet, the leader answers these reads and later ones for a while.
+ * That pause is twice the lost time, and doubles with each miss in a row, so that few reads wait in
+ * vain on a follower that stays behind.
  */
 final class FollowerReads {
-  private static final Backoff SKIP = new Backoff(Duration.ofMillis(20), Duration.ofSeconds(1));
+  private static final Backoff SKIP = new Backoff(Duration.ofMillis(1), Duration.ofSeconds(1));
 
   /**
    * @param applied completes with whether the local rows reached the index in time
@@ -44,7 +47,7 @@ final class FollowerReads {
   FollowerReads(
       GroupReplica here, Supplier<CompletionStage<Long>> position, LongSupplier nanoTime) {
     this.here = here;
-    this.indexes = new ReadBarriers<>(() -> position.get().handle(this::await));
+    this.indexes = new ReadBarriers<>(() -> position.get().handle((index, _) -> await(index)));
     this.nanoTime = nanoTime;
   }
 
@@ -69,20 +72,28 @@ final class FollowerReads {
                                 : CompletableFuture.completedStage(Optional.empty())));
   }
 
-  /** The next request to the leader does not wait for these rows. */
-  private ReadIndex await(@Nullable Long index, @Nullable Throwable unavailable) {
-    return index == null
-        ? new ReadIndex(0, CompletableFuture.completedStage(ended(false)))
-        : new ReadIndex(
-            index, here.awaitApplied(index).exceptionally(_ -> false).thenApply(this::ended));
+  /**
+   * Begins the wait for the rows, which does not delay the next request to the leader.
+   *
+   * @param index null if the leader has not answered
+   */
+  private ReadIndex await(@Nullable Long index) {
+    long begun = nanoTime.getAsLong();
+    CompletionStage<Boolean> applied =
+        index == null ? CompletableFuture.completedStage(false) : here.awaitApplied(index);
+    return new ReadIndex(
+        index == null ? 0 : index,
+        applied.exceptionally(_ -> false).thenApply(inTime -> ended(inTime, begun)));
   }
 
   /** Waits that run out together count as one miss. */
-  private synchronized boolean ended(boolean applied) {
+  private synchronized boolean ended(boolean applied, long begun) {
     if (applied) {
       pause = NO_PAUSE;
     } else if (!isPaused()) {
-      pause = new Pause(nanoTime.getAsLong(), SKIP.after(pause.length()));
+      long now = nanoTime.getAsLong();
+      var lost = Duration.ofNanos(now - begun);
+      pause = new Pause(now, SKIP.after(Collections.max(List.of(pause.length(), lost))));
     }
     return applied;
   }

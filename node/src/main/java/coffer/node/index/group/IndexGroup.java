@@ -300,9 +300,12 @@ public final class IndexGroup implements GroupReplica {
             });
   }
 
+  /** Never waits for the disk, since a flush may take far longer than a call to the leader. */
   @Override
   public CompletionStage<Boolean> awaitApplied(long position) {
-    return waits.await(position);
+    return rows.applied().index() >= position || log.hasFlushed(position)
+        ? waits.await(position)
+        : CompletableFuture.completedStage(false);
   }
 
   @Override

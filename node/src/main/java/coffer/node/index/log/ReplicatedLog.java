@@ -61,6 +61,11 @@ public interface ReplicatedLog {
    */
   default void announceCommit(String peer, long index) {}
 
+  /** Whether this replica has flushed an entry with this index, committed or not. Never blocks. */
+  default boolean hasFlushed(long index) {
+    return true;
+  }
+
   /**
    * The current term of this replica: it has not voted in a later one, and will not vote in an
    * earlier one. Empty while it is not running.

@@ -99,6 +99,7 @@ final class FollowerReadsTest {
   void laggingReplicaIsSkippedTemporarily() {
     var first = read();
     questions.get(0).complete(6L);
+    now += Duration.ofMillis(10).toNanos();
     rows.waits.getFirst().complete(false);
     assertEquals(Optional.empty(), first.join());
     rows.applied = 6;
@@ -131,14 +132,14 @@ final class FollowerReadsTest {
 
   @Test
   void replicaThatStaysBehindIsSkippedEverLonger() {
-    for (int millis : List.of(20, 40, 80, 160, 320, 640, 1000, 1000)) {
+    for (int millis : List.of(1, 2, 4, 8, 16, 32, 64, 128, 256, 512, 1000, 1000)) {
       missAndExpectPause(millis);
     }
     var caughtUp = read();
     questions.getLast().complete(5L);
     assertEquals(Optional.of(REPLY), caughtUp.join());
-    missAndExpectPause(20);
-    missAndExpectPause(40);
+    missAndExpectPause(1);
+    missAndExpectPause(2);
   }
 
   /** Lets two waits run out together. */

@@ -1,6 +1,7 @@
 package coffer.node.index.log;
 
 import static coffer.node.index.log.TestCluster.awaitTexts;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
@@ -27,6 +28,8 @@ final class AnnouncedCommitTest {
         disk.freeze();
         var _ = leader.proposed("second");
         disk.awaitStalledFlush();
+        assertTrue(follower.log().hasFlushed(first));
+        assertFalse(follower.log().hasFlushed(first + 1));
         long start = System.nanoTime();
         leader.log().announceCommit(follower.id(), first);
         awaitTexts(List.of("first"), follower);

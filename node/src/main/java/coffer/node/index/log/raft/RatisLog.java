@@ -241,6 +241,15 @@ public final class RatisLog implements ReplicatedLog {
     followers.announceCommit(group, RaftPeerId.valueOf(peer), index);
   }
 
+  @Override
+  public boolean hasFlushed(long index) {
+    try {
+      return server().getDivision(group).getRaftLog().getFlushIndex() >= index;
+    } catch (IOException closed) {
+      return false;
+    }
+  }
+
   /**
    * Commits an entry where the check cannot confirm leadership; that costs a sync on each voter.
    */
