@@ -23,7 +23,15 @@ class TimeoutsTest {
   private long now = Long.MAX_VALUE - 5;
 
   private final ArrayDeque<Runnable> ticks = new ArrayDeque<>();
-  private final Timeouts deadlines = new Timeouts(() -> now, ticks::add);
+  private final List<Long> delays = new ArrayList<>();
+  private final Timeouts deadlines =
+      new Timeouts(
+          () -> now,
+          1,
+          (nanos, tick) -> {
+            delays.add(nanos);
+            ticks.add(tick);
+          });
 
   private void tickAfter(long nanos) {
     now += nanos;
@@ -76,6 +84,32 @@ class TimeoutsTest {
     tickAfter(10);
     assertTrue(second.isCompletedExceptionally());
     assertTrue(ticks.isEmpty());
+  }
+
+  @Test
+  void fewFuturesAreCheckedOnlyWhenOneIsDue() {
+    var slow = deadlines.limit(new CompletableFuture<Void>(), 1000);
+    deadlines.limit(new CompletableFuture<Void>(), 2000).complete(null);
+    var urgent = deadlines.limit(new CompletableFuture<Void>(), 10);
+    assertEquals(List.of(1000L, 10L), delays);
+    now += 10;
+    ticks.removeLast().run();
+    assertTrue(urgent.isCompletedExceptionally());
+    assertEquals(List.of(1000L, 10L, 990L), delays);
+    now += 990;
+    ticks.removeLast().run();
+    assertTrue(slow.isCompletedExceptionally());
+    tickAfter(0);
+    assertEquals(3, delays.size(), "the replaced tick does nothing");
+  }
+
+  @Test
+  void manyFuturesAreClearedAtEveryTick() {
+    for (int count = 0; count <= Timeouts.FEW; count++) {
+      deadlines.limit(new CompletableFuture<Void>(), Long.MAX_VALUE).complete(null);
+    }
+    tickAfter(Timeouts.REST_NANOS);
+    assertEquals(List.of(Timeouts.REST_NANOS, 1L), delays);
   }
 
   @Test
