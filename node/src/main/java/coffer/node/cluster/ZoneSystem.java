@@ -60,6 +60,7 @@ final class ZoneSystem implements AutoCloseable {
   private ZoneSystem(ActorSystem<Void> system, String nodeId) {
     this.system = system;
     view = new ZoneView(system, nodeId);
+    ((ZoneScheduler) Adapter.toClassic(system).scheduler()).restWhile(view::isSettled);
   }
 
   /** Starts the actor system and binds its port, not yet as a member of a cluster. Blocks. */

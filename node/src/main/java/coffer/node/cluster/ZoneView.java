@@ -1,24 +1,33 @@
 package coffer.node.cluster;
 
 import coffer.node.peer.Member;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
 import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Down;
 import org.apache.pekko.cluster.typed.Join;
+import org.jspecify.annotations.Nullable;
 
 /** The Pekko cluster as seen by this node. */
 final class ZoneView implements ZoneBootstrap.Cluster {
   private static final String PROTOCOL = "pekko";
 
+  /** Long enough for sharding to find its coordinator after a change. */
+  private static final Duration SETTLED_AFTER = Duration.ofSeconds(10);
+
   private final ActorSystem<?> system;
   private final Cluster cluster;
   private final String nodeId;
+  private volatile @Nullable Seen seen;
+
+  private record Seen(CurrentClusterState state, boolean agreed, long sinceNanos) {}
 
   ZoneView(ActorSystem<?> system, String nodeId) {
     this.system = system;
@@ -58,6 +67,28 @@ final class ZoneView implements ZoneBootstrap.Cluster {
   /** Whether this node is a member, and no member is unreachable. Never blocks. */
   boolean reachesAll() {
     return isMember() && cluster.state().unreachable().isEmpty();
+  }
+
+  /** Whether all members are up, reach each other, and have long agreed on that. Never blocks. */
+  @SuppressWarnings("ReferenceEquality") // The state is the same object until it changes.
+  boolean isSettled() {
+    var state = cluster.state();
+    var last = seen;
+    if (last == null || last.state() != state) {
+      seen = new Seen(state, isAgreed(state), System.nanoTime());
+      return false;
+    }
+    return last.agreed()
+        && System.nanoTime() - last.sinceNanos() >= SETTLED_AFTER.toNanos()
+        && !ended();
+  }
+
+  private boolean isAgreed(CurrentClusterState state) {
+    int members = state.members().size();
+    return members > 0
+        && membersUp() == members
+        && state.unreachable().isEmpty()
+        && state.seenBy().size() == members;
   }
 
   private boolean isMember() {
