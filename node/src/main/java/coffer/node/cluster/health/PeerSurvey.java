@@ -23,8 +23,10 @@ import coffer.worker.Worker;
 import coffer.worker.Workers;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -35,9 +37,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * The survey of a cluster. Each node looks after its own copies; once one of them lacks any or is
@@ -48,6 +50,12 @@ final class PeerSurvey implements Survey {
   private static final Duration DUTIES_PAUSE = Duration.ofSeconds(1);
 
   private static final Duration UNMOVED_PAUSE = Duration.ofSeconds(2);
+
+  /**
+   * The ticks for which a judgement holds at most; {@link RecentReports} expects one every few
+   * seconds.
+   */
+  private static final int STEADY_TICKS = 16;
 
   /** Several of Raft's heartbeats. */
   private static final Duration RAFT_HEARD = Duration.ofSeconds(1);
@@ -78,10 +86,26 @@ final class PeerSurvey implements Survey {
   /** By node id, the number of its calls at the last tick; for the thread that watches. */
   private final Map<String, Long> callsSeen = new HashMap<>();
 
-  /** The nodes that have called since the reports were last judged; for the same thread. */
-  private final Set<Member> lateCallers = new HashSet<>();
+  /**
+   * Ids of the nodes that answer, and have called since the last judgement; for the same thread.
+   */
+  private final Set<String> linked = new HashSet<>();
 
   private long ticks;
+
+  /** The last judgement, if the cluster was steady at that time; for the same thread. */
+  private Optional<Judgement> steady = Optional.empty();
+
+  /** The leaders of this node's groups when its last report was begun. */
+  private volatile List<Optional<String>> reportedLeaders = List.of();
+
+  private final AtomicBoolean judgedAnew = new AtomicBoolean();
+
+  /**
+   * @param state what must stay the same for it to hold
+   */
+  private record Judgement(
+      List<Object> state, long tick, Reports reports, boolean cutOff, boolean serves) {}
 
   private final ExecutorService reporting =
       Executors.newSingleThreadExecutor(
@@ -111,7 +135,18 @@ final class PeerSurvey implements Survey {
             },
             System::nanoTime);
     probes = new PortProbes(this::probedPorts, workers);
-    own = new OwnReport(this::report, reporting, System::nanoTime);
+    own = new OwnReport(this::reportToOthers, reporting, System::nanoTime);
+  }
+
+  private NodeStatus reportToOthers() {
+    reportedLeaders = leaders();
+    return report();
+  }
+
+  private List<Optional<String>> leaders() {
+    var leaders = new ArrayList<Optional<String>>();
+    index.replicas().forEach(replica -> leaders.add(replica.log().leader()));
+    return leaders;
   }
 
   private NodeStatus report() {
@@ -171,7 +206,8 @@ final class PeerSurvey implements Survey {
     var unheard = report.unheard();
     return unheard != null
         && reachability.unheard().equals(Set.copyOf(unheard))
-        && progress.hasLatestKeyChange(report);
+        && progress.hasLatestKeyChange(report)
+        && leaders().equals(reportedLeaders);
   }
 
   void watchSettings(Supplier<SettingDigests> source) {
@@ -195,33 +231,50 @@ final class PeerSurvey implements Survey {
     // It may wait for the index and for locks, unlike the one that watches the other nodes.
     var duties = workers.every(DUTIES_PAUSE, "watching the health", this::reviewDuties);
     workers.every(Reachability.TICK, "calling the other nodes", () -> watch(duties));
-    workers.every(UNMOVED_PAUSE, "counting the blobs to move", this::countUnmoved);
+    var counting =
+        workers.add("counting the blobs to move", this::countUnmoved).retrying(UNMOVED_PAUSE);
+    index.events().onMembers(_ -> counting.wakeIn(UNMOVED_PAUSE));
+    counting.wakeIn(UNMOVED_PAUSE);
     // The first status loads hundreds of classes, which takes seconds on a busy machine.
     var _ = CompletableFuture.runAsync(() -> StatusPage.json(judge.apply(lastReports())));
   }
 
   private void watch(Worker duties) {
     own.renewUnless(this::isCurrent);
-    var callers = index.view().all().stream().filter(this::hasCalled).collect(Collectors.toSet());
-    reachability.tick(node -> callers.contains(node) || answersRaft(node), own.last());
-    lateCallers.addAll(callers);
-    if (ticks++ % ProgressWatch.MONITOR_TICKS == 0) {
-      judgeReports();
-      duties.wake();
+    reachability.tick(node -> hasCalled(node) || answersRaft(node), own.last());
+    if (ticks++ % ProgressWatch.MONITOR_TICKS != 0) {
+      return;
     }
+    var state = steadyState();
+    var judgement =
+        steady
+            .filter(last -> last.state().equals(state) && ticks - last.tick() < STEADY_TICKS)
+            .orElseGet(() -> judgeReports(state, duties));
+    steady = state.isEmpty() ? Optional.empty() : Optional.of(judgement);
+    progress.tick(judgement.reports(), linked, judgement.cutOff());
+    linked.clear();
+    // Here, so that a node does not turn unready while the other thread waits.
+    readiness.ready(judgement.serves());
   }
 
-  private void judgeReports() {
+  /** All that a judgement depends on; empty unless all nodes are up, and answer at once. */
+  private List<Object> steadyState() {
+    var others = reachability.steadyState();
+    return others.isEmpty() || own.isStale() || !index.known() || !failingLinks().isEmpty()
+        ? List.of()
+        : List.of(others, own.changes(), index.view().map());
+  }
+
+  private Judgement judgeReports(List<Object> state, Worker duties) {
     var self = own.last();
     var heard = reachability.heard();
     var reports = reports(self, heard);
     boolean cutOff = isCutOff(self, reports);
-    var linked = lateCallers.stream().filter(peers.calls()::reachable).map(Member::nodeId);
-    progress.tick(reports, linked.collect(Collectors.toSet()), cutOff);
-    lateCallers.clear();
     judged = heard.unjudged().isEmpty() ? Optional.of(reports) : Optional.empty();
-    // Here, so that a node does not turn unready while the other thread waits.
-    readiness.ready(!cutOff && Readiness.serves(self.id(), reports, heard.unjudged()));
+    judgedAnew.set(true);
+    duties.wake();
+    boolean serves = !cutOff && Readiness.serves(self.id(), reports, heard.unjudged());
+    return new Judgement(state, ticks, reports, cutOff, serves);
   }
 
   KeyFreshness keys() {
@@ -230,7 +283,11 @@ final class PeerSurvey implements Survey {
 
   private boolean hasCalled(Member node) {
     long calls = peers.server().callsFrom(node.nodeId());
-    return calls > Objects.requireNonNullElse(callsSeen.put(node.nodeId(), calls), 0L);
+    boolean called = calls > Objects.requireNonNullElse(callsSeen.put(node.nodeId(), calls), 0L);
+    if (called && peers.calls().reachable(node)) {
+      linked.add(node.nodeId());
+    }
+    return called;
   }
 
   private boolean answersRaft(Member node) {
@@ -264,20 +321,24 @@ final class PeerSurvey implements Survey {
   }
 
   private void reviewDuties() {
-    var self = own.last().id();
-    var reports = judged;
-    for (var taker : local.takers()) {
-      var scope = Scope.parse(taker.group());
-      taker.assign(reports.flatMap(all -> CensusDuties.of(self, scope, all, taker.basis())));
+    if (judgedAnew.getAndSet(false)) {
+      var self = own.last().id();
+      var reports = judged;
+      for (var taker : local.takers()) {
+        var scope = Scope.parse(taker.group());
+        taker.assign(reports.flatMap(all -> CensusDuties.of(self, scope, all, taker.basis())));
+      }
     }
     local.refresh();
   }
 
   /** Counts the blobs that other nodes still lack, while this node leaves. */
-  private void countUnmoved() throws ExecutionException, InterruptedException {
-    if (isLeaving()) {
-      unmoved = parts.healing().get().orElseThrow().unmoved().toCompletableFuture().get();
+  private Duration countUnmoved() throws ExecutionException, InterruptedException {
+    if (!isLeaving()) {
+      return Worker.IDLE;
     }
+    unmoved = parts.healing().get().orElseThrow().unmoved().toCompletableFuture().get();
+    return UNMOVED_PAUSE;
   }
 
   @Override

@@ -1,34 +1,27 @@
 package coffer.node.cluster.status;
 
-import coffer.node.cluster.status.NodeStatus.Group;
 import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Keeps the lists of listeners out of a report whose receiver has them already. They name almost
- * every node, and every node asks every other each second, so a node's traffic would otherwise grow
- * with the square of the cluster's size. Earlier releases ignore the query, and never send it.
- * Pure.
+ * Keeps the lists of listeners out of a new {@link Edition} whose receiver has them already. They
+ * name almost every node, and a report may change each second, so a node's traffic would otherwise
+ * grow with the square of the cluster's size. Pure.
  */
 final class KnownListeners {
-  private static final String QUERY = "?listeners=";
 
   /** Stands in a report for the list that its receiver has. No node has this id. */
   private static final List<String> OMITTED = List.of("=");
 
   private KnownListeners() {}
 
-  /** The query by which the receiver of this report says which lists it has; empty for none. */
-  static String query(NodeStatus known) {
-    var lists = known.groups().stream().map(Group::listeners).toList();
-    return lists.stream().allMatch(List::isEmpty)
-        ? ""
-        : QUERY + Integer.toHexString(lists.hashCode());
-  }
-
-  /** Whether the asker has the lists of this report. */
-  static boolean areIn(String query, NodeStatus report) {
-    return !query.isEmpty() && query.equals(query(report));
+  /** The end of a query, by which the receiver of this report says which lists it has. */
+  static String parameter(NodeStatus known) {
+    int hash = 1;
+    for (var group : known.groups()) {
+      hash = 31 * hash + group.listeners().hashCode();
+    }
+    return "&listeners=" + Integer.toHexString(hash);
   }
 
   static NodeStatus omit(NodeStatus report) {
@@ -36,7 +29,7 @@ final class KnownListeners {
   }
 
   /**
-   * @param known the report from which the {@link #query} was made
+   * @param known the report from which the {@link #parameter} was made
    */
   static NodeStatus restore(NodeStatus answer, NodeStatus known) {
     var groups = answer.groups();

@@ -2,7 +2,6 @@ package coffer.node.cluster.status;
 
 import coffer.kms.stage.StageFailure;
 import coffer.node.peer.PeerHandler;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -10,6 +9,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -24,27 +25,43 @@ public final class OwnReport implements PeerHandler {
   /** The age up to which a report is reused: a little less than two ticks of the monitor. */
   static final Duration REUSED_MAX = Duration.ofMillis(450);
 
+  /** The same for a report that {@linkplain Edition#repeats repeats} the one before it. */
+  static final Duration REPEATED_MAX = Duration.ofMillis(950);
+
   private final Supplier<NodeStatus> source;
   private final Executor thread;
   private final LongSupplier nanoTime;
   private volatile Built last;
+  private final AtomicLong changes = new AtomicLong();
 
   // Guarded by this.
   private @Nullable CompletableFuture<NodeStatus> next;
 
-  /** A report, with the answers that have been made of it. */
-  private record Built(NodeStatus report, long begunNanos, Map<Boolean, Answer> answers) {
-    Built(NodeStatus report, long begunNanos) {
-      this(report, begunNanos, new ConcurrentHashMap<>());
+  /**
+   * A report, with the answers that have been made of it.
+   *
+   * @param text its JSON without the figures
+   * @param repeated whether it repeats the one before it
+   */
+  private record Built(
+      Edition edition,
+      String text,
+      boolean repeated,
+      long begunNanos,
+      Map<Edition.Form, Answer> answers) {
+    Built followedBy(NodeStatus report, long nanos) {
+      var nextText = StatusPage.json(ReportFigures.replace(report, _ -> 0));
+      var next = new Edition(edition.number() + (nextText.equals(text) ? 0 : 1), report);
+      return new Built(next, nextText, next.repeats(edition), nanos, new ConcurrentHashMap<>());
+    }
+
+    NodeStatus report() {
+      return edition.report();
     }
 
     Answer answerTo(String query) {
       return answers.computeIfAbsent(
-          KnownListeners.areIn(query, report),
-          brief -> {
-            var json = StatusPage.json(brief ? KnownListeners.omit(report) : report);
-            return new Answer.Whole(json.getBytes(StandardCharsets.UTF_8));
-          });
+          edition.formFor(query), form -> new Answer.Whole(edition.answer(form)));
     }
   }
 
@@ -57,11 +74,20 @@ public final class OwnReport implements PeerHandler {
     this.source = source;
     this.thread = thread;
     this.nanoTime = nanoTime;
-    last = new Built(source.get(), nanoTime.getAsLong());
+    // The first number is random, so that no edition from before a restart passes for a new one.
+    var first =
+        new Edition(ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE / 2), source.get());
+    // Its text is left out, because the first use of JSON would hold up the start.
+    last = new Built(first, "", false, nanoTime.getAsLong(), new ConcurrentHashMap<>());
   }
 
   public NodeStatus last() {
     return last.report();
+  }
+
+  /** The number of reports that did not repeat the one before them. */
+  public long changes() {
+    return changes.get();
   }
 
   /** Whether the last report is as old as that of a slow node. */
@@ -85,7 +111,8 @@ public final class OwnReport implements PeerHandler {
   }
 
   private boolean isReusable(Built built, Predicate<NodeStatus> current) {
-    return !isOlder(built, REUSED_MAX) && current.test(built.report());
+    return !isOlder(built, built.repeated() ? REPEATED_MAX : REUSED_MAX)
+        && current.test(built.report());
   }
 
   /**
@@ -125,7 +152,10 @@ public final class OwnReport implements PeerHandler {
     try {
       long begun = nanoTime.getAsLong();
       var report = source.get();
-      last = new Built(report, begun);
+      last = last.followedBy(report, begun);
+      if (!last.repeated()) {
+        changes.incrementAndGet();
+      }
       coming.complete(report);
     } catch (RuntimeException failed) {
       coming.completeExceptionally(failed);

@@ -16,13 +16,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,6 +67,7 @@ public final class Reachability {
 
   // Guarded by this.
   private Duration now = Duration.ZERO;
+  private long changes;
 
   /**
    * What has been heard of the other nodes.
@@ -82,6 +83,7 @@ public final class Reachability {
     private final List<Question> open = new ArrayList<>();
     private @Nullable Question latest;
     private @Nullable Question answered;
+    private @Nullable Edition edition;
     private boolean failed;
     private boolean loggedDown;
 
@@ -119,22 +121,25 @@ public final class Reachability {
    */
   public void tick(Predicate<Member> heard, NodeStatus own) {
     var others = others();
-    var signs = others.stream().filter(heard).map(Member::nodeId).collect(Collectors.toSet());
-    List<Member> due;
+    var signs = new HashMap<String, Boolean>();
+    others.forEach(member -> signs.put(member.nodeId(), heard.test(member)));
+    var due = new ArrayList<Member>();
     synchronized (this) {
       now = now.plus(awake.tick());
-      watched.keySet().retainAll(others.stream().map(Member::nodeId).collect(Collectors.toSet()));
+      watched.keySet().retainAll(signs.keySet());
       for (var member : others) {
         var id = member.nodeId();
         var contact = calls.contact(member);
         boolean vouched = contact == Contact.SILENT && isVouchedFor(id, own);
-        watched(member)
-            .presence
-            .tick(new Presence.Signs(contact, signs.contains(id), vouched), now);
+        var node = watched(member);
+        node.presence.tick(
+            new Presence.Signs(contact, signs.getOrDefault(id, false), vouched), now);
         log(member, "it sends no report");
+        if (isDue(node)) {
+          due.add(member);
+        }
       }
       unheard = ids(node -> node.presence.unheard());
-      due = others.stream().filter(member -> isDue(watched(member))).toList();
     }
     due.forEach(
         member -> {
@@ -167,7 +172,7 @@ public final class Reachability {
     Watched node;
     Question question;
     boolean hopeless;
-    Optional<NodeStatus> known;
+    Optional<Edition> known;
     synchronized (this) {
       node = watched(member);
       hopeless = node.presence.state(now) == State.DOWN && calls.contact(member) == Contact.SILENT;
@@ -177,21 +182,20 @@ public final class Reachability {
       question = new Question(now, nanoTime.getAsLong(), new CompletableFuture<>());
       node.open.add(question);
       node.latest = question;
-      known = node.presence.report();
+      known = Optional.ofNullable(node.edition);
     }
-    var query = probeFirst ? PROBE_FIRST : known.map(KnownListeners::query).orElse("");
+    var query = probeFirst ? PROBE_FIRST : known.map(Edition::query).orElse(Edition.FIRST_QUERY);
     var _ =
         calls
             .call(member, ClusterStatusSource.PATH + query, questions.get(), TIMEOUT)
-            .thenApply(answer -> StatusPage.parse(answer, NodeStatus.class))
             .thenApply(
-                report -> known.map(old -> KnownListeners.restore(report, old)).orElse(report))
+                answer -> known.isPresent() ? known.get().next(answer) : Edition.read(answer))
             .whenComplete(
-                (report, failure) -> {
-                  ended(member, node, question, report, failure);
+                (edition, failure) -> {
+                  ended(member, node, question, edition, failure);
                   question.over().complete(null);
                 })
-            .thenAccept(report -> answers.accept(report, question.atNanos()));
+            .thenAccept(edition -> answers.accept(edition.report(), question.atNanos()));
     return hopeless ? CompletableFuture.completedFuture(null) : question.over();
   }
 
@@ -199,16 +203,21 @@ public final class Reachability {
       Member member,
       Watched node,
       Question question,
-      @Nullable NodeStatus report,
+      @Nullable Edition edition,
       @Nullable Throwable failure) {
     node.open.remove(question);
     if (node.answered != null && node.answered.atNanos() - question.atNanos() > 0) {
       return;
     }
-    node.failed = report == null;
-    if (report != null) {
+    node.failed = edition == null;
+    if (edition == null || node.edition == null || !edition.repeats(node.edition)) {
+      changes++;
+    }
+    // After a failure the whole report is asked for, in case the answer could not be read.
+    node.edition = edition;
+    if (edition != null) {
       node.answered = question;
-      node.presence.reported(report, question.at(), now);
+      node.presence.reported(edition.report(), question.at(), now);
       log(member, "");
     } else if (failure != null && isRefusal(member, StageFailure.cause(failure))) {
       node.presence.refused(now);
@@ -234,6 +243,19 @@ public final class Reachability {
     } else {
       LOG.info("node {} answers again", name);
     }
+  }
+
+  /**
+   * A number that stays the same while all other nodes are up, answer in time, and repeat their
+   * reports apart from clocks and the use of drives; empty unless the first two hold now.
+   */
+  public synchronized OptionalLong steadyState() {
+    for (var node : watched.values()) {
+      if (!is(node, State.UP) || isLate(node) || isOlder(node.answered, STALLED_AFTER)) {
+        return OptionalLong.empty();
+      }
+    }
+    return OptionalLong.of(changes);
   }
 
   /** The present judgement. */
@@ -295,14 +317,20 @@ public final class Reachability {
   }
 
   private Set<String> ids(Predicate<Watched> matches) {
-    return watched.entrySet().stream()
-        .filter(entry -> matches.test(entry.getValue()))
-        .map(Map.Entry::getKey)
-        .collect(Collectors.toUnmodifiableSet());
+    var ids = new ArrayList<String>();
+    watched.forEach(
+        (id, node) -> {
+          if (matches.test(node)) {
+            ids.add(id);
+          }
+        });
+    return ids.isEmpty() ? Set.of() : Set.copyOf(ids);
   }
 
   private List<Member> others() {
     var self = members.self().nodeId();
-    return members.all().stream().filter(member -> !member.nodeId().equals(self)).toList();
+    var others = new ArrayList<>(members.all());
+    others.removeIf(member -> member.nodeId().equals(self));
+    return others;
   }
 }

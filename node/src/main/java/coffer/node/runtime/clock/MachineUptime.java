@@ -17,10 +17,14 @@ final class MachineUptime implements Uptime {
   private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
   private static final long NANOS_PER_MILLI = 1_000_000;
 
+  /** For so long the monotonic clock stands in for the file, since every report of a peer asks. */
+  private static final long UNREAD_MILLIS_MAX = 500;
+
   private final OptionalLong bootId = bootId();
   private final long boot = bootId.orElseGet(() -> new SecureRandom().nextLong());
   private long millis;
   private long nanos = System.nanoTime();
+  private long unreadMillis = UNREAD_MILLIS_MAX;
 
   @Override
   public long boot() {
@@ -31,7 +35,13 @@ final class MachineUptime implements Uptime {
   public synchronized long millis() {
     long elapsed = (System.nanoTime() - nanos) / NANOS_PER_MILLI;
     nanos += elapsed * NANOS_PER_MILLI;
-    millis = Math.max(millis, readUptime().orElse(millis + elapsed));
+    unreadMillis += elapsed;
+    if (unreadMillis < UNREAD_MILLIS_MAX) {
+      millis += elapsed;
+    } else {
+      unreadMillis = 0;
+      millis = Math.max(millis, readUptime().orElse(millis + elapsed));
+    }
     return millis;
   }
 

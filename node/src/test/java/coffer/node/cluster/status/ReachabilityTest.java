@@ -26,6 +26,7 @@ final class ReachabilityTest {
   private long nanos;
   private boolean reports = true;
   private boolean callsHere;
+  private boolean editions;
   private Contact contact = Contact.ANSWERING;
 
   ReachabilityTest() {
@@ -38,7 +39,9 @@ final class ReachabilityTest {
     @Override
     public CompletionStage<byte[]> call(Member to, String path, byte[] body, Duration timeout) {
       if (reports || to.nodeId().equals("b")) {
-        return CompletableFuture.completedFuture(json(to.nodeId()));
+        var edition = new Edition(1, report(to.nodeId()));
+        var query = editions ? path.substring(ClusterStatusSource.PATH.length()) : "";
+        return CompletableFuture.completedFuture(edition.answer(edition.formFor(query)));
       }
       unanswered.add(new CompletableFuture<>());
       return unanswered.getLast();
@@ -91,6 +94,21 @@ final class ReachabilityTest {
     reports = true;
     run(2);
     assertEquals(Recency.NONE, reachability.heard().recency());
+  }
+
+  @Test
+  void stateIsSteadyOnlyWhileAllRepeatTheirReportsInTime() {
+    editions = true;
+    run(2);
+    var steady = reachability.steadyState();
+    run(5);
+    assertTrue(steady.isPresent());
+    assertEquals(steady, reachability.steadyState());
+    reports = false;
+    run(2);
+    assertTrue(reachability.steadyState().isEmpty());
+    unanswered.getFirst().complete(json("c"));
+    assertTrue(reachability.steadyState().orElseThrow() > steady.orElseThrow());
   }
 
   @Test

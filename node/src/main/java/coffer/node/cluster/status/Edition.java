@@ -1,0 +1,125 @@
+package coffer.node.cluster.status;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.stream.LongStream;
+
+/**
+ * A report with a number that stays the same while only its {@linkplain ReportFigures figures}
+ * change. Every node asks every other each second, and names the edition that it has. If that is
+ * still current, the answer has only the figures. Earlier releases ignore the query and never send
+ * it, so they exchange plain JSON. Pure.
+ *
+ * @param number {@link #NONE} for the report of an earlier release
+ */
+record Edition(long number, NodeStatus report) {
+  static final long NONE = 0;
+
+  private static final String QUERY = "?edition=";
+
+  /** The query of a node that has no report yet. */
+  static final String FIRST_QUERY = QUERY + NONE;
+
+  /** The first byte of an answer with the number and the report as JSON. */
+  private static final byte WHOLE = 1;
+
+  /** The first byte of an answer with the figures. */
+  private static final byte FIGURES = 2;
+
+  /** The kinds of answers. All who ask for the same kind get the same bytes. */
+  enum Form {
+    PLAIN,
+    WHOLE,
+    WITHOUT_LISTENERS,
+    FIGURES
+  }
+
+  /** The query by which the receiver of this edition says that it has it. */
+  String query() {
+    return QUERY + number + KnownListeners.parameter(report);
+  }
+
+  Form formFor(String query) {
+    if (!query.startsWith(QUERY)) {
+      return Form.PLAIN;
+    }
+    if (query.startsWith(QUERY + number + "&")) {
+      return Form.FIGURES;
+    }
+    return query.endsWith(KnownListeners.parameter(report)) ? Form.WITHOUT_LISTENERS : Form.WHOLE;
+  }
+
+  byte[] answer(Form form) {
+    return switch (form) {
+      case PLAIN -> json(report);
+      case WHOLE -> numbered(json(report));
+      case WITHOUT_LISTENERS -> numbered(json(KnownListeners.omit(report)));
+      case FIGURES -> figures();
+    };
+  }
+
+  private static byte[] json(NodeStatus report) {
+    return StatusPage.json(report).getBytes(StandardCharsets.UTF_8);
+  }
+
+  private byte[] numbered(byte[] json) {
+    return ByteBuffer.allocate(1 + Long.BYTES + json.length)
+        .put(WHOLE)
+        .putLong(number)
+        .put(json)
+        .array();
+  }
+
+  private byte[] figures() {
+    var found = LongStream.builder();
+    var _ =
+        ReportFigures.replace(
+            report,
+            figure -> {
+              found.accept(figure);
+              return figure;
+            });
+    var figures = found.build().toArray();
+    var answer = ByteBuffer.allocate(1 + Long.BYTES * figures.length).put(FIGURES);
+    answer.asLongBuffer().put(figures);
+    return answer.array();
+  }
+
+  /** Reads the answer to {@link #FIRST_QUERY}, or to a query that names no edition. */
+  static Edition read(byte[] answer) {
+    if (answer.length <= Long.BYTES || answer[0] != WHOLE) {
+      return new Edition(NONE, StatusPage.parse(answer, NodeStatus.class));
+    }
+    var json = Arrays.copyOfRange(answer, 1 + Long.BYTES, answer.length);
+    return new Edition(
+        ByteBuffer.wrap(answer).getLong(1), StatusPage.parse(json, NodeStatus.class));
+  }
+
+  /** Reads the answer to this edition's {@link #query}. */
+  Edition next(byte[] answer) {
+    var bytes = ByteBuffer.wrap(answer);
+    if (!bytes.hasRemaining() || bytes.get() != FIGURES) {
+      var whole = read(answer);
+      return new Edition(whole.number, KnownListeners.restore(whole.report, report));
+    }
+    var renewed = ReportFigures.replace(report, _ -> bytes.getLong());
+    if (bytes.hasRemaining()) {
+      throw new IllegalArgumentException("the figures are those of another report");
+    }
+    return new Edition(number, renewed);
+  }
+
+  /** Whether it differs from an earlier one only in the clocks and the use of drives. */
+  boolean repeats(Edition earlier) {
+    if (number == NONE || number != earlier.number) {
+      return false;
+    }
+    for (int at = 0; at < report.groups().size(); at++) {
+      if (report.groups().get(at).applied() != earlier.report.groups().get(at).applied()) {
+        return false;
+      }
+    }
+    return true;
+  }
+}
