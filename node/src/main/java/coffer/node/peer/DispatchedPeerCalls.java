@@ -67,6 +67,11 @@ public final class DispatchedPeerCalls implements PeerCalls {
   }
 
   @Override
+  public long lastAbsence(Member member) {
+    return calls.lastAbsence(member);
+  }
+
+  @Override
   public Contact contact(Member member) {
     return calls.contact(member);
   }

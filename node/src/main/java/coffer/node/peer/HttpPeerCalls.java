@@ -212,6 +212,12 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
   }
 
   @Override
+  public long lastAbsence(Member member) {
+    var link = links.get(address(member));
+    return link == null ? 0 : link.liveness().lastAbsence();
+  }
+
+  @Override
   public Contact contact(Member member) {
     if (!gate.admits(member.nodeId())) {
       return Contact.REFUSING;

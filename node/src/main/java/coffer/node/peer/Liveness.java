@@ -26,9 +26,15 @@ final class Liveness {
   // Guarded by this.
   private Duration silence = Duration.ZERO;
   private Duration nextProbe = PROBE_AFTER;
+  private long absences;
 
   Contact contact() {
     return contact;
+  }
+
+  /** A number that changes whenever the node stops answering. */
+  synchronized long lastAbsence() {
+    return absences;
   }
 
   /** A call has begun, or has ended without an answer. */
@@ -52,6 +58,7 @@ final class Liveness {
   /** A connection could not be made, for another reason than time. */
   synchronized void refused() {
     contact = Contact.REFUSING;
+    absences++;
     awaited = true;
   }
 
@@ -71,6 +78,7 @@ final class Liveness {
     silence = silence.plus(awake);
     if (contact == Contact.ANSWERING && silence.compareTo(SILENT_AFTER) >= 0) {
       contact = Contact.SILENT;
+      absences++;
     }
     if (silence.compareTo(nextProbe) < 0) {
       // A refused probe costs nothing, and a node that has started should be used soon.

@@ -89,6 +89,14 @@ public interface PeerCalls {
    */
   boolean reachable(Member member);
 
+  /**
+   * A number that changes whenever the node stops being {@link #reachable}, so that a caller need
+   * not poll for a short absence.
+   */
+  default long lastAbsence(Member member) {
+    return 0;
+  }
+
   /** As {@link #reachable}, with the reason. */
   default Contact contact(Member member) {
     return reachable(member) ? Contact.ANSWERING : Contact.SILENT;

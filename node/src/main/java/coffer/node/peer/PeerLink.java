@@ -16,6 +16,9 @@ final class PeerLink {
   /** A node that nobody asks for any more has left or moved, and is no longer probed. */
   private static final Duration UNWANTED_MAX = Duration.ofSeconds(30);
 
+  /** A call never takes a connection that was idle for too long, so a sweep only frees sockets. */
+  private static final Duration SWEEP_PAUSE = Duration.ofSeconds(2);
+
   private final Member to;
   private final Liveness liveness = new Liveness();
   private final List<PeerPool> pools = Arrays.stream(Traffic.values()).map(PeerPool::new).toList();
@@ -27,6 +30,8 @@ final class PeerLink {
 
   /** For the thread that ticks. */
   private Duration unwanted = Duration.ZERO;
+
+  private Duration unswept = Duration.ZERO;
 
   PeerLink(Member to) {
     this.to = to;
@@ -70,16 +75,30 @@ final class PeerLink {
     unwanted = wanted ? Duration.ZERO : unwanted.plus(awake);
     wanted = false;
     // A stream is in progress for as long as its reader likes.
-    boolean busy = pools.stream().anyMatch(pool -> pool != pool(Traffic.STREAMS) && pool.busy());
+    boolean busy = isBusyApartFrom(Traffic.STREAMS);
     boolean probe = liveness.tick(awake, busy);
     boolean stale = liveness.silence().compareTo(CONNECTIONS_STALE) >= 0;
-    pools.forEach(stale ? PeerPool::closeIdle : PeerPool::sweep);
+    unswept = unswept.plus(awake);
+    if (stale) {
+      pools.forEach(PeerPool::closeIdle);
+    } else if (unswept.compareTo(SWEEP_PAUSE) >= 0) {
+      unswept = Duration.ZERO;
+      pools.forEach(PeerPool::sweep);
+    }
     return probe;
   }
 
   boolean abandoned() {
-    return unwanted.compareTo(UNWANTED_MAX) >= 0
-        && pools.stream().noneMatch(pool -> pool != pool(Traffic.STATUS) && pool.busy());
+    return unwanted.compareTo(UNWANTED_MAX) >= 0 && !isBusyApartFrom(Traffic.STATUS);
+  }
+
+  private boolean isBusyApartFrom(Traffic kind) {
+    for (int at = 0; at < pools.size(); at++) {
+      if (at != kind.ordinal() && pools.get(at).busy()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** See {@link PeerPool#retire}. */

@@ -1,6 +1,7 @@
 package coffer.node.peer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.runtime.clock.AwakeTime;
@@ -34,6 +35,20 @@ final class LivenessTest {
     assertEquals(Contact.SILENT, liveness.contact());
     liveness.answered();
     assertEquals(Contact.ANSWERING, liveness.contact());
+  }
+
+  @Test
+  void absenceIsRememberedAfterTheNodeAnswersAgain() {
+    long never = liveness.lastAbsence();
+    liveness.refused();
+    liveness.answered();
+    long refused = liveness.lastAbsence();
+    assertNotEquals(never, refused);
+    probesIn(TICK);
+    liveness.awaitAnswer();
+    probesIn(Liveness.SILENT_AFTER);
+    liveness.answered();
+    assertNotEquals(refused, liveness.lastAbsence());
   }
 
   @Test

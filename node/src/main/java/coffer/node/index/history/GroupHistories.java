@@ -17,11 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /**
@@ -49,10 +50,10 @@ public final class GroupHistories implements PeerHandler, AutoCloseable {
   public static final PeerHandler UNOPENED = _ -> CompletableFuture.completedStage(UNABLE);
 
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
-  private static final Duration TICK = Duration.ofMillis(250);
+  private static final Duration PAUSE = Duration.ofMillis(1750);
 
-  /** Ticks from one round of a sound replica to the next. */
-  private static final int ROUND_TICKS = 7;
+  /** The pause between the rounds of a replica that is not sound. */
+  private static final Duration DOUBTED_PAUSE = Duration.ofMillis(250);
 
   private final Map<String, GroupHistory> groups = new LinkedHashMap<>();
   private final Workers workers;
@@ -81,13 +82,16 @@ public final class GroupHistories implements PeerHandler, AutoCloseable {
                     self,
                     of,
                     new Witnessed(new RaftFolder(raft).witnessed(group)),
-                    new Remote(group, calls, byRaftPeer),
+                    new Remote(group, calls, byRaftPeer, new ConcurrentHashMap<>()),
                     System::nanoTime)));
   }
 
   /** Only the node at a member's address is asked, so a clone never speaks for the original. */
   private record Remote(
-      String group, PeerCalls calls, Function<String, Optional<Member>> byRaftPeer)
+      String group,
+      PeerCalls calls,
+      Function<String, Optional<Member>> byRaftPeer,
+      Map<String, Long> absences)
       implements Witnesses {
     @Override
     public boolean has(String peer) {
@@ -96,7 +100,15 @@ public final class GroupHistories implements PeerHandler, AutoCloseable {
 
     @Override
     public boolean answers(String peer) {
-      return byRaftPeer.apply(peer).filter(calls::reachable).isPresent();
+      var node = byRaftPeer.apply(peer);
+
+      if (node.isEmpty()) {
+        absences.remove(peer);
+        return false;
+      }
+      long last = calls.lastAbsence(node.get());
+      return last == Objects.requireNonNullElse(absences.put(peer, last), 0L)
+          && calls.reachable(node.get());
     }
 
     @Override
@@ -152,22 +164,22 @@ public final class GroupHistories implements PeerHandler, AutoCloseable {
   }
 
   private void watch(String group, GroupHistory history) {
-    var ticks = new AtomicLong();
+
     var stopping = new AtomicBoolean();
-    Workers.Task tick =
+    Callable<Duration> step =
         () -> {
           history.noteAbsences();
-          if (ticks.getAndIncrement() % ROUND_TICKS == 0
-              || history.state() != Testimony.State.SOUND) {
-            history.roundUnlessQuiet();
-            history.save();
-          }
+          history.roundUnlessQuiet();
+          history.save();
           if (history.doubts().outvoted() && !stopping.getAndSet(true)) {
             // It waits for a start or stop in progress.
             Thread.startVirtualThread(restart);
           }
+          return history.state() == Testimony.State.SOUND ? PAUSE : DOUBTED_PAUSE;
         };
-    watching.add(workers.every(TICK, "comparing the replicas of " + group, tick));
+    var worker = workers.add("comparing the replicas of " + group, step).retrying(DOUBTED_PAUSE);
+    history.onNewDoubts(() -> worker.wakeIn(DOUBTED_PAUSE));
+    watching.add(worker.wakeIn(DOUBTED_PAUSE));
   }
 
   /** Whether a group has two histories, so that blobs without a row here may still be needed. */

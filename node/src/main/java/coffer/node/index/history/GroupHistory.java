@@ -112,6 +112,7 @@ final class GroupHistory implements LogGate {
 
   private volatile LogStanding.Source log = _ -> Optional.empty();
   private volatile Doubts doubts = Doubts.NONE;
+  private volatile Runnable doubted = () -> {};
   private volatile long startedAt;
   private volatile boolean checked;
   private volatile boolean closed;
@@ -158,6 +159,11 @@ final class GroupHistory implements LogGate {
   @Override
   public Doubts doubts() {
     return doubts;
+  }
+
+  /** Sets the listener for changes of the {@link #doubts}; it must not block. */
+  void onNewDoubts(Runnable listener) {
+    doubted = listener;
   }
 
   State state() {
@@ -215,10 +221,7 @@ final class GroupHistory implements LogGate {
                     witnessed.diverged()));
   }
 
-  /**
-   * Ends the quiet if a voter does not answer, since it may come back with another disk. To be
-   * called several times a second.
-   */
+  /** Ends the quiet if a voter has been away, since it may come back with another disk. */
   void noteAbsences() {
     if (agreement.isPresent() && !heard.keySet().stream().allMatch(others::answers)) {
       agreement = Optional.empty();
@@ -363,7 +366,11 @@ final class GroupHistory implements LogGate {
           group,
           diverged);
     }
+    var before = doubts;
     doubts = new Doubts(diverged, rolledBack, now.filter(this::isOutvoted).isPresent());
+    if (!doubts.equals(before)) {
+      doubted.run();
+    }
   }
 
   /** A leader's commit index covers earlier terms only with an entry of its own term. */

@@ -23,7 +23,10 @@ interface Witnesses {
   /** Whether it is the present replica of another member. */
   boolean has(String peer);
 
-  /** Whether its node answers calls at present, as far as is known without a call. */
+  /**
+   * Whether its node has answered calls ever since this was last asked, as far as is known without
+   * a call.
+   */
   boolean answers(String peer);
 
   /** Completes within seconds, and never fails. */
