@@ -86,7 +86,7 @@ final class MemberStart {
     stopWith.accept("layouts", layouts);
     var others = ClusterServices.start(peering, index, disk, layouts, opened);
     stopWith.accept("membership", others);
-    stopWith.accept("fence", fenceWatch.start(opened.workers()));
+    stopWith.accept("fence", fenceWatch.start(peering.routineCalls(), opened.workers()));
     stopWith.accept("rotation of the root key", rotation);
     rotation.start(index, restart);
     var server = peering.server();

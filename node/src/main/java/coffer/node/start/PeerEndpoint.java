@@ -24,6 +24,7 @@ import coffer.node.peer.Member;
 import coffer.node.peer.PeerGate;
 import coffer.node.peer.PeerServer;
 import coffer.node.peer.RevocableTls;
+import coffer.node.peer.RoutineCalls;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.peer.tls.NodeName;
 import coffer.node.peer.tls.NodeTls;
@@ -184,7 +185,12 @@ final class PeerEndpoint implements AutoCloseable {
   void findOthers(Runnable restart, Workers workers) {
     discovery.enter(folder.place().map(this::selfAt).filter(former -> !former.sharesAddress(self)));
     keepMembers();
-    discovery.start(restart, workers);
+    discovery.start(restart, routineCalls(), workers);
+  }
+
+  /** Returns a new schedule for one task. */
+  RoutineCalls routineCalls() {
+    return new RoutineCalls(calls::reachable, server::callsFrom);
   }
 
   private Member selfAt(Place at) {

@@ -7,6 +7,7 @@ import coffer.node.config.StartException;
 import coffer.node.peer.AddressBook;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
+import coffer.node.peer.RoutineCalls;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
 import java.io.IOException;
@@ -27,7 +28,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * The task that keeps a node in touch with the others, without a quorum. Each second it greets
+ * The task that keeps a node in touch with the others, without a quorum. In each round it greets
  * those that were silent and one that was not, and tries the addresses that these or the rows have
  * for others. It also learns so that another process runs as this node.
  */
@@ -87,8 +88,15 @@ public final class Discovery implements AutoCloseable {
   /**
    * @param restart restarts the node, which refuses while it runs elsewhere
    */
-  public void start(Runnable restart, Workers workers) {
-    worker = Optional.of(workers.every(PAUSE, "looking for the other nodes", () -> check(restart)));
+  public void start(Runnable restart, RoutineCalls routine, Workers workers) {
+    Workers.Task turn =
+        () -> {
+          var others = others();
+          if (routine.areDue(others) || !accepted || !isInTouchWith(others)) {
+            check(restart);
+          }
+        };
+    worker = Optional.of(workers.every(PAUSE, "looking for the other nodes", turn));
   }
 
   /** Whether other nodes have answered, and know of no other process that runs as this node. */
@@ -118,7 +126,7 @@ public final class Discovery implements AutoCloseable {
     var asked = due();
     asked.forEach(member -> inTouch.remove(member.nodeId()));
     gather(asked, greetings::greet, answers);
-    if (ofContact.isEmpty() || !others().stream().map(Member::nodeId).allMatch(inTouch::contains)) {
+    if (ofContact.isEmpty() || !isInTouchWith(others())) {
       contact.flatMap(this::ask).ifPresent(answer -> answers.put(answer.self().nodeId(), answer));
     }
     if (twins(answers.values()).isEmpty()) {
@@ -128,6 +136,10 @@ public final class Discovery implements AutoCloseable {
       accepted = twins(answers.values()).isEmpty();
     }
     return answers.values();
+  }
+
+  private boolean isInTouchWith(List<Member> nodes) {
+    return nodes.stream().map(Member::nodeId).allMatch(inTouch::contains);
   }
 
   private List<Member> others() {

@@ -3,6 +3,7 @@ package coffer.node.cluster.recover;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
+import coffer.node.peer.RoutineCalls;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
 import java.time.Duration;
@@ -34,8 +35,8 @@ public final class FenceWatch {
     this.restart = restart;
   }
 
-  public Worker start(Workers workers) {
-    return workers.every(Duration.ofSeconds(1), "checking for fenced nodes", this::check);
+  public Worker start(RoutineCalls routine, Workers workers) {
+    return workers.every(Duration.ofSeconds(1), "checking for fenced nodes", () -> check(routine));
   }
 
   /**
@@ -69,7 +70,7 @@ public final class FenceWatch {
         .join();
   }
 
-  private void check() {
+  private void check(RoutineCalls routine) {
     if (fence.refusal().isPresent()) {
       restart.run();
       return;
@@ -81,8 +82,10 @@ public final class FenceWatch {
     if (others.isEmpty()) {
       return;
     }
-    turn = (turn + 1) % others.size();
-    ask(List.of(others.get(turn)));
+    if (routine.areDue(others)) {
+      turn = (turn + 1) % others.size();
+      ask(List.of(others.get(turn)));
+    }
     if (index.replicas().getFirst().log().leadership().leader()) {
       others.stream()
           .filter(member -> Fence.covers(fence.ids(), member))

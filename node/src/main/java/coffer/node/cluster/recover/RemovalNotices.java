@@ -12,8 +12,8 @@ import java.util.function.Predicate;
 
 /**
  * Tells a removed node of its removal when it asks for the {@link Fence}, as every node does at its
- * start and then each second. No record of the removal is needed: a node that has once joined and
- * has no member row now was removed.
+ * start and then each second while others do not call it. No record of the removal is needed: a
+ * node that has once joined and has no member row now was removed.
  *
  * <p>The caller stops for good, so the missing row must be confirmed by a quorum. A node whose rows
  * are stale, or which was removed itself, cannot get that confirmation. Nodes that were put back to
