@@ -16,6 +16,7 @@ import org.apache.ratis.protocol.LeaderElectionManagementRequest;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.LifeCycle;
 import org.slf4j.Logger;
@@ -42,6 +43,9 @@ final class RaftRoleMonitor implements AutoCloseable {
   /** Shorter than the shortest election timeout, after which a replica stands for election. */
   private static final Duration PAUSE = Duration.ofMillis(200);
 
+  /** Connections are reviewed in one of so many runs, and at once in a new configuration. */
+  private static final int CONNECTION_RUNS = 5;
+
   /** A replica that closes repeatedly is reopened at growing intervals. */
   private static final Backoff REOPEN = new Backoff(Duration.ofMillis(500), Duration.ofSeconds(10));
 
@@ -57,6 +61,11 @@ final class RaftRoleMonitor implements AutoCloseable {
   private final Map<RaftGroupId, StalledLeader> stalls = new HashMap<>();
   private final SilentFollowers silentFollowers;
   private final Worker worker;
+  private final Map<RaftGroupId, Role> roles = new HashMap<>();
+  private long runs;
+
+  /** Whether this node is a voter in a configuration, or in the new half of a joint one. */
+  private record Role(RaftConfiguration configuration, boolean votes) {}
 
   private record Reopening(Duration pause, long notBefore) {}
 
@@ -70,7 +79,7 @@ final class RaftRoleMonitor implements AutoCloseable {
     this.logs = logs;
     this.addresses = addresses;
     logs.forEach(log -> stalls.put(log.group(), new StalledLeader(server, followers, PAUSE)));
-    silentFollowers = new SilentFollowers(addresses, PAUSE);
+    silentFollowers = new SilentFollowers(addresses, PAUSE.multipliedBy(CONNECTION_RUNS));
     worker = workers.add("keeping the roles of replicas", this::keepAll);
   }
 
@@ -79,8 +88,11 @@ final class RaftRoleMonitor implements AutoCloseable {
   }
 
   private Duration keepAll() {
+    if (runs++ % CONNECTION_RUNS == 0) {
+      roles.clear();
+      Worker.survive(() -> silentFollowers.check(logs));
+    }
     logs.forEach(log -> Worker.survive(() -> keep(log)));
-    Worker.survive(() -> silentFollowers.check(logs));
     return PAUSE;
   }
 
@@ -102,22 +114,30 @@ final class RaftRoleMonitor implements AutoCloseable {
       return;
     }
     LeaderTimeouts.update(division);
-    var configuration = division.getRaftConf();
-    addresses.update(configuration.getAllPeers(RaftPeerRole.FOLLOWER));
-    addresses.update(configuration.getAllPeers(RaftPeerRole.LISTENER));
+    var role = review(log.group(), division.getRaftConf());
     log.check(division.getInfo());
     var state = division.getInfo().getLifeCycleState();
     if (state == LifeCycle.State.RUNNING) {
       Objects.requireNonNull(stalls.get(log.group())).check(division);
-      pauseElections(
-          log,
-          division,
-          configuration.getCurrentPeers(RaftPeerRole.FOLLOWER).stream()
-              .map(RaftPeer::getId)
-              .noneMatch(server.getId()::equals));
+      pauseElections(log, division, !role.votes());
     } else if (state == LifeCycle.State.CLOSED) {
       reopen(log);
     }
+  }
+
+  @SuppressWarnings("ReferenceEquality") // Ratis replaces the object with each change.
+  private Role review(RaftGroupId group, RaftConfiguration configuration) {
+    var role = roles.get(group);
+    if (role == null || role.configuration() != configuration) {
+      var voters = configuration.getCurrentPeers(RaftPeerRole.FOLLOWER);
+      addresses.update(configuration.getAllPeers(RaftPeerRole.FOLLOWER));
+      addresses.update(configuration.getAllPeers(RaftPeerRole.LISTENER));
+      role =
+          new Role(
+              configuration, voters.stream().map(RaftPeer::getId).anyMatch(server.getId()::equals));
+      roles.put(group, role);
+    }
+    return role;
   }
 
   private void pauseElections(RatisLog log, RaftServer.Division division, boolean pause)
