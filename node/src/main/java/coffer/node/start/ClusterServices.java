@@ -181,6 +181,7 @@ final class ClusterServices implements AutoCloseable {
     flush.wakeIn(KEYS_FLUSH_PAUSE);
     healing.onOpenBlobs(blobs.handler()::abandonIdle);
     healing.start(workers);
+    events.onMap(healing::review);
     workers
         .once("catching up with the index", this::catchUp)
         .retrying(CATCH_UP_PAUSE)

@@ -49,6 +49,7 @@ public final class Healing implements DamageReports, AutoCloseable {
   private final Clock clock;
 
   private volatile Workers tasks = new Workers();
+  private volatile Optional<Worker> comparing = Optional.empty();
 
   private final Executor workers;
   private final ComparisonSchedule schedule;
@@ -182,6 +183,13 @@ public final class Healing implements DamageReports, AutoCloseable {
     tasks.every(pause, "deleting surplus pieces", deletions::run);
     parts.local().onServiceChange(() -> compareForDrives(repair));
     parts.copies().start();
+    comparing = Optional.of(repair);
+    repair.wake();
+  }
+
+  /** Has a comparison that is due begin now, since the map may have changed. Never blocks. */
+  public void review() {
+    comparing.ifPresent(Worker::wake);
   }
 
   /** Reports that a row that refers to the blob was applied here. Never blocks. */
