@@ -55,10 +55,19 @@ public final class IndexEvents {
 
   /** Registers a listener for changes of batch jobs. */
   public void onJobs(Runnable listener) {
+    onRegionRows(RowKeys.JOB, listener);
+  }
+
+  /** Registers a listener for changes of any outbox. */
+  public void onOutboxes(Runnable listener) {
+    onRegionRows(RowKeys.OUTBOX, listener);
+  }
+
+  private void onRegionRows(byte kind, Runnable listener) {
     Objects.requireNonNull(rows.get(BucketGroups.REGION))
         .onApply(
             changes -> {
-              if (changes.touches(RowKeys.JOB)) {
+              if (changes.touches(kind)) {
                 listener.run();
               }
             });

@@ -238,6 +238,7 @@ final class ClientServices {
             events.failures(),
             rootKey,
             services,
+            events.tasks(),
             base.workers(),
             stopWith);
     services.iam().findKeyDependentsWith(new KeyDependents(index.index(), kms.forS3()));
@@ -295,6 +296,7 @@ final class ClientServices {
           rootKey,
           Materializer.matFromSystem(system),
           metrics,
+          events.tasks(),
           base.workers(),
           stopWith);
     }

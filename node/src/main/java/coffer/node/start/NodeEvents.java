@@ -2,20 +2,20 @@ package coffer.node.start;
 
 import coffer.node.cluster.status.TargetBacklog;
 import coffer.node.index.outbox.ReplicatedOutboxes;
+import coffer.node.start.event.EventTasks;
 import coffer.node.start.event.NodeQueues;
 import coffer.store.event.Outboxes;
 import coffer.store.event.TargetFailures;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
 
 /** A node's outboxes, kept within their bounds, and their backlogs for the status. */
 final class NodeEvents {
-  private static final Duration INTERVAL = Duration.ofSeconds(1);
 
   private final ReplicatedOutboxes outboxes;
   private final TargetFailures failures;
   private final NodeQueues queues;
+  private final EventTasks periodic;
   private volatile List<TargetBacklog> backlogs = List.of();
 
   /**
@@ -32,8 +32,9 @@ final class NodeEvents {
     queues = new NodeQueues(base.index(), outboxes, peers, time.dates());
     var tasks = base.workers().group();
     failures = new TargetFailures(base.index().keyRing(), time.dates());
-    tasks.every(
-        INTERVAL,
+    periodic = new EventTasks(base.index(), outboxes);
+    periodic.add(
+        tasks,
         "failures of targets",
         () -> {
           if (outboxes.leads()) {
@@ -41,9 +42,9 @@ final class NodeEvents {
           }
         });
     tasks.every(NodeQueues.SWEEP_INTERVAL, "memory of queues", queues::sweep);
-    tasks.every(INTERVAL, "bounds of outboxes", () -> outboxes.trim(time.agreed()));
-    tasks.every(
-        INTERVAL,
+    periodic.add(tasks, "bounds of outboxes", () -> outboxes.trim(time.agreed()));
+    periodic.add(
+        tasks,
         "backlogs of events",
         () -> backlogs = TargetBacklog.of(outboxes.bounded(), time.dates().instant()));
     stopWith.accept("bounds of outboxes", tasks);
@@ -55,6 +56,10 @@ final class NodeEvents {
 
   TargetFailures failures() {
     return failures;
+  }
+
+  EventTasks tasks() {
+    return periodic;
   }
 
   NodeQueues queues() {

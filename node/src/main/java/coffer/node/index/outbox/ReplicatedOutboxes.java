@@ -135,6 +135,11 @@ public final class ReplicatedOutboxes implements Outboxes, AutoCloseable {
     }
   }
 
+  /** Whether there is any outbox, also one of listeners. Blocks. */
+  public boolean exist() {
+    return !rows.read(OutboxReads::rows).isEmpty();
+  }
+
   /** The backlogs with their bounds, without those of listeners. Blocks. */
   public List<BoundedBacklog> bounded() {
     return rows.read(

@@ -21,7 +21,6 @@ import coffer.store.replication.Replications;
 import coffer.store.replication.RuleLag;
 import coffer.store.replication.StrandedBuckets;
 import coffer.worker.Workers;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
@@ -37,7 +36,7 @@ import org.apache.pekko.stream.Materializer;
 
 /** The start of a node's replication, and its metrics. */
 public final class NodeReplication {
-  private static final Duration METRICS_INTERVAL = Duration.ofSeconds(1);
+
   private static final int SERIES_MAX = 1000;
 
   private final IndexNode index;
@@ -82,6 +81,7 @@ public final class NodeReplication {
       RootKey rootKey,
       Materializer streams,
       Metrics metrics,
+      EventTasks periodic,
       Workers workers,
       BiConsumer<String, AutoCloseable> stopWith) {
     var parts =
@@ -103,7 +103,7 @@ public final class NodeReplication {
             streams);
     stopWith.accept("replication", new Replicator(parts, workers));
     var tasks = workers.group();
-    tasks.every(METRICS_INTERVAL, "lag of replication", this::measure);
+    periodic.add(tasks, "lag of replication", this::measure);
     stopWith.accept("lag of replication", tasks);
     register(metrics);
   }

@@ -17,12 +17,10 @@ import coffer.store.event.TargetSecrets;
 import coffer.store.event.Targets;
 import coffer.store.event.Webhook;
 import coffer.worker.Workers;
-import java.time.Duration;
 import java.util.function.BiConsumer;
 
 /** The start of the operator's API for targets, and of the delivery to webhooks. */
 public final class NodeTargets {
-  private static final Duration REVIEW_INTERVAL = Duration.ofSeconds(1);
 
   private NodeTargets() {}
 
@@ -36,6 +34,7 @@ public final class NodeTargets {
       TargetFailures failures,
       RootKey rootKey,
       KeyServiceGateway.Dependencies services,
+      EventTasks periodic,
       Workers workers,
       BiConsumer<String, AutoCloseable> stopWith) {
     var ring = index.keyRing();
@@ -47,7 +46,7 @@ public final class NodeTargets {
     var tasks = workers.group();
     // A delivery that cannot be recorded would be repeated without end.
     if (!index.isReadOnly()) {
-      tasks.every(REVIEW_INTERVAL, "review of webhooks", webhooks::review);
+      periodic.add(tasks, "review of webhooks", webhooks::review);
     }
     stopWith.accept("review of webhooks", tasks);
     var iam = services.iam();
