@@ -77,14 +77,20 @@ final class ZoneClusterTest {
       assertInstanceOf(Shown.class, asked(there, two), "on the actor's own node");
       keysTravel(there, one);
       changesTravel(there, one);
+      await(() -> isSettled(one) && isSettled(two));
 
       long began = System.nanoTime();
       two.cluster.close();
       var took = Duration.ofNanos(System.nanoTime() - began);
       assertTrue(took.compareTo(Duration.ofSeconds(6)) < 0, took.toString());
+      assertFalse(isSettled(one));
       assertEquals("n1", find(there, one).region());
       assertEquals(0, one.rejoins(RejoinReason.DOWNED) + two.rejoins(RejoinReason.DOWNED));
     }
+  }
+
+  private static boolean isSettled(ZoneNode node) {
+    return node.cluster.current().orElseThrow().view().isSettled();
   }
 
   @Test
