@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.node.peer.PeerHandler.Answer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,9 @@ final class OwnReportTest {
   private NodeStatus build() {
     built++;
     var whole =
-        ReportFigures.replace(cluster.reports().byNode().get("a"), figure -> figure + advance);
+        ReportFigures.replace(
+            Objects.requireNonNull(cluster.reports().byNode().get("a")),
+            figure -> figure + advance);
     return whole.with(List.of(whole.groups().getFirst().with(listeners), whole.groups().getLast()));
   }
 
