@@ -262,7 +262,7 @@ TASKS = {
        node/replication/SiteTrial node/object/filesystem/FileThreads node/start/event/ForwardedMessages
        node/object/Rewrapping node/start/ClientServices:review-of-listeners node/start/NodeHolds:*""": {},
     # These touch nothing of an account.
-    """worker/Worker node/peer/* node/runtime/* node/bucket/StandaloneBuckets node/start/Announcer:*
+    """worker/Worker node/peer/* node/runtime/* node/bucket/StandaloneBuckets node/start/Announcer:* node/start/event/EventTasks
        node/start/NodeSupervisor node/start/SlowStopLog node/start/StartupFutures
        node/start/ClientServices:reloading-the-TLS-certificate node/start/KeyServices:renewal-of-the-certificate-for-clients
        node/start/FolderWatch:watch-of-the-data-folder node/start/NodeEvents:memory-of-queues

@@ -33,7 +33,7 @@ final class NodeEvents {
     var tasks = base.workers().group();
     failures = new TargetFailures(base.index().keyRing(), time.dates());
     periodic = new EventTasks(base.index(), outboxes);
-    periodic.add(
+    periodic.every(
         tasks,
         "failures of targets",
         () -> {
@@ -42,8 +42,8 @@ final class NodeEvents {
           }
         });
     tasks.every(NodeQueues.SWEEP_INTERVAL, "memory of queues", queues::sweep);
-    periodic.add(tasks, "bounds of outboxes", () -> outboxes.trim(time.agreed()));
-    periodic.add(
+    periodic.every(tasks, "bounds of outboxes", () -> outboxes.trim(time.agreed()));
+    periodic.every(
         tasks,
         "backlogs of events",
         () -> backlogs = TargetBacklog.of(outboxes.bounded(), time.dates().instant()));

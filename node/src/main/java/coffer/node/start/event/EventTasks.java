@@ -14,7 +14,7 @@ public record EventTasks(IndexNode index, ReplicatedOutboxes outboxes) {
   private static final Duration REST = Duration.ofMinutes(1);
 
   /** Runs a task each second while it may have work. */
-  public void add(Workers workers, String name, Workers.Task task) {
+  public void every(Workers workers, String name, Workers.Task task) {
     var worker =
         workers.add(
             name,

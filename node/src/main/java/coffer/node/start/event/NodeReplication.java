@@ -103,7 +103,7 @@ public final class NodeReplication {
             streams);
     stopWith.accept("replication", new Replicator(parts, workers));
     var tasks = workers.group();
-    periodic.add(tasks, "lag of replication", this::measure);
+    periodic.every(tasks, "lag of replication", this::measure);
     stopWith.accept("lag of replication", tasks);
     register(metrics);
   }

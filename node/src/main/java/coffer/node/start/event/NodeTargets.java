@@ -46,7 +46,7 @@ public final class NodeTargets {
     var tasks = workers.group();
     // A delivery that cannot be recorded would be repeated without end.
     if (!index.isReadOnly()) {
-      periodic.add(tasks, "review of webhooks", webhooks::review);
+      periodic.every(tasks, "review of webhooks", webhooks::review);
     }
     stopWith.accept("review of webhooks", tasks);
     var iam = services.iam();
