@@ -7,6 +7,7 @@ import coffer.node.storage.StorageFailures;
 import coffer.node.storage.erasure.Stripes;
 import coffer.node.storage.replica.PieceWriters;
 import coffer.node.storage.replica.QuorumWriter;
+import coffer.node.storage.replica.SharedArray;
 import coffer.node.storage.replica.Stragglers;
 import coffer.store.Failure;
 import coffer.store.StoreException;
@@ -192,8 +193,8 @@ final class CodedBlob implements QuorumWriter {
     return append(new SharedArray(chunk, length, reuse));
   }
 
-  /** Appends a chunk whose checksum may be known already, and releases it. */
-  CompletionStage<Void> append(SharedArray chunk) {
+  @Override
+  public CompletionStage<Void> append(SharedArray chunk) {
     var accepted = new CompletableFuture<Void>();
     turns.run(
         () -> {

@@ -117,17 +117,16 @@ public final class LayoutBlobStore implements BlobStore {
         writes.begin(writers, map, scope, newId(map, scope, storedBytes, coding), storedBytes);
     // A single chunk is at hand until the end, and spares take it by themselves.
     if (storedBytes.orElse(Long.MAX_VALUE) <= CHUNK_BYTES && !(first instanceof CodedBlob)) {
-      return reporting(scope, checked(map, scope, first));
+      return reporting(map, scope, first);
     }
     return restarting(
         scope,
-        reporting(scope, checked(map, scope, first)),
+        reporting(map, scope, first),
         () -> {
           var now = view.map();
           minimum.require(local, now);
           var blobId = newId(now, scope, storedBytes, coding);
-          return reporting(
-              scope, checked(now, scope, writes.copies(writers, now, scope, blobId, storedBytes)));
+          return reporting(now, scope, writes.copies(writers, now, scope, blobId, storedBytes));
         });
   }
 
@@ -137,23 +136,29 @@ public final class LayoutBlobStore implements BlobStore {
   }
 
   private QuorumWriter checked(ClusterMap map, Scope scope, QuorumWriter writer) {
-    var check = new QuorumCheck(scope.among(map.members()), minimum.spare(), local.violations());
-    return new ReportingWriter(writer, flushed -> check.require(writer.blobId(), flushed));
+    return new ReportingWriter(writer, quorumCheck(map, scope, writer));
   }
 
-  private QuorumWriter reporting(Scope scope, QuorumWriter writer) {
-    var listener = placements;
-    if (listener.isEmpty()) {
-      return writer;
-    }
+  /** As {@link #checked}, and then tells the listener where the blob is. */
+  private QuorumWriter reporting(ClusterMap map, Scope scope, QuorumWriter writer) {
     return new ReportingWriter(
         writer,
-        flushed -> {
+        quorumCheck(map, scope, writer)
+            .andThen(flushed -> reportPlacement(scope, writer.blobId(), flushed)));
+  }
+
+  private Consumer<QuorumWriter.Flushed> quorumCheck(
+      ClusterMap map, Scope scope, QuorumWriter writer) {
+    var check = new QuorumCheck(scope.among(map.members()), minimum.spare(), local.violations());
+    return flushed -> check.require(writer.blobId(), flushed);
+  }
+
+  private void reportPlacement(Scope scope, String blobId, QuorumWriter.Flushed flushed) {
+    placements.ifPresent(
+        listener -> {
           var holders = flushed.holders().stream().map(Member::nodeId).toList();
-          var placed =
-              new PlacedBlob(
-                  scope.id(), writer.blobId(), holders, flushed.needed(), minimum.spare());
-          listener.get().accept(placed);
+          listener.accept(
+              new PlacedBlob(scope.id(), blobId, holders, flushed.needed(), minimum.spare()));
         });
   }
 

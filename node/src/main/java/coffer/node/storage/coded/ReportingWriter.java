@@ -1,6 +1,7 @@
 package coffer.node.storage.coded;
 
 import coffer.node.storage.replica.QuorumWriter;
+import coffer.node.storage.replica.SharedArray;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -18,10 +19,6 @@ final class ReportingWriter implements QuorumWriter {
   ReportingWriter(QuorumWriter writer, Consumer<Flushed> report) {
     this.writer = writer;
     this.report = report;
-  }
-
-  QuorumWriter writer() {
-    return writer;
   }
 
   @Override
@@ -51,6 +48,11 @@ final class ReportingWriter implements QuorumWriter {
   @Override
   public CompletionStage<Void> append(byte[] bytes, int length, Consumer<byte[]> reuse) {
     return writer.append(bytes, length, reuse);
+  }
+
+  @Override
+  public CompletionStage<Void> append(SharedArray chunk) {
+    return writer.append(chunk);
   }
 
   @Override

@@ -6,6 +6,7 @@ import coffer.node.storage.ShardSums;
 import coffer.node.storage.StorageFailures;
 import coffer.node.storage.replica.QuorumWriter;
 import coffer.node.storage.replica.QuorumWriter.Remains;
+import coffer.node.storage.replica.SharedArray;
 import coffer.node.storage.replica.Stragglers;
 import coffer.store.Failure;
 import coffer.store.StoreException;
@@ -133,16 +134,7 @@ final class RestartingBlob implements BlobWriter {
   }
 
   private void offer(Pending next) {
-    unlessLost(appendTo(writer, next.chunk.share()), () -> acceptUpTo(next.number));
-  }
-
-  /** A coded blob gets the array together with its checksum, which it needs too. */
-  private static CompletionStage<Void> appendTo(QuorumWriter to, SharedArray chunk) {
-    return switch (to) {
-      case ReportingWriter reporting -> appendTo(reporting.writer(), chunk);
-      case CodedBlob coded -> coded.append(chunk);
-      default -> to.append(chunk.bytes, chunk.length, _ -> chunk.release());
-    };
+    unlessLost(writer.append(next.chunk.share()), () -> acceptUpTo(next.number));
   }
 
   /** A failure of the writer's stages is ignored, since its remains tell what follows. */
@@ -260,7 +252,7 @@ final class RestartingBlob implements BlobWriter {
     private void proceed() {
       var first = pending.peek();
       if (first != null) {
-        step(appendTo(next, first.chunk.share()), () -> takeOver(1));
+        step(next.append(first.chunk.share()), () -> takeOver(1));
       } else if (finishing) {
         step(next.finish(), () -> takeOver(0));
       } else {

@@ -4,6 +4,7 @@ import coffer.kms.stage.StageFailure;
 import coffer.node.peer.Member;
 import coffer.node.storage.ShardSums;
 import coffer.node.storage.replica.PieceWriter;
+import coffer.node.storage.replica.SharedArray;
 import coffer.node.storage.replica.Stragglers;
 import java.util.ArrayDeque;
 import java.util.Deque;

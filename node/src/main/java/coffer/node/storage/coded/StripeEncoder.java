@@ -4,6 +4,7 @@ import coffer.node.peer.placement.Code;
 import coffer.node.storage.CiphertextBuffers;
 import coffer.node.storage.ShardSums;
 import coffer.node.storage.erasure.Stripes;
+import coffer.node.storage.replica.SharedArray;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

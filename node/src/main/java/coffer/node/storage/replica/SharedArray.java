@@ -1,4 +1,4 @@
-package coffer.node.storage.coded;
+package coffer.node.storage.replica;
 
 import coffer.node.storage.ShardSums;
 import java.util.Arrays;
@@ -10,33 +10,33 @@ import java.util.function.Consumer;
  * An array that is used again when its last reader has released it. A call that failed may still
  * read it, and so never releases it. Safe for use by several threads.
  */
-final class SharedArray {
-  final byte[] bytes;
-  final int length;
+public final class SharedArray {
+  public final byte[] bytes;
+  public final int length;
   private final Consumer<byte[]> reuse;
   private final AtomicInteger readers = new AtomicInteger(1);
   private volatile OptionalInt sum = OptionalInt.empty();
 
   /** The caller is the first reader. */
-  SharedArray(byte[] bytes, int length, Consumer<byte[]> reuse) {
+  public SharedArray(byte[] bytes, int length, Consumer<byte[]> reuse) {
     this.bytes = bytes;
     this.length = length;
     this.reuse = reuse;
   }
 
   /** Adds a reader. */
-  SharedArray share() {
+  public SharedArray share() {
     readers.incrementAndGet();
     return this;
   }
 
   /** The content, in an array of its length. */
-  byte[] exact() {
+  public byte[] exact() {
     return length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
   }
 
   /** The CRC32C of the content. The first reader that asks computes it for all. */
-  int sum() {
+  public int sum() {
     var known = sum;
     if (known.isEmpty()) {
       known = OptionalInt.of(ShardSums.Sum.ofCell(bytes, length));
@@ -45,7 +45,7 @@ final class SharedArray {
     return known.getAsInt();
   }
 
-  void release() {
+  public void release() {
     if (readers.decrementAndGet() == 0) {
       reuse.accept(bytes);
     }
