@@ -174,6 +174,7 @@ final class ChunkSearch {
 
   private void follow(Way way) {
     current = way;
+    long begun = resources.nanoTime().getAsLong();
     var cells = new LinkedHashMap<Way.Cell, CompletableFuture<byte[]>>();
     way.cells().forEach(cell -> cells.put(cell, reads.computeIfAbsent(cell, this::read)));
     cells.forEach(
@@ -195,7 +196,7 @@ final class ChunkSearch {
             .orElseThrow();
     // A second way gets the usual time, or a busy search would soon try all ways at once.
     long nanos = slow.isEmpty() ? slowNanos : parts.times().slowNanos();
-    resources.timer().unless(all, nanos, () -> turns.run(() -> hedge(way, all)));
+    resources.timer().unless(all, nanos, () -> turns.run(() -> hedge(way, all, begun)));
   }
 
   private CompletableFuture<byte[]> read(Way.Cell cell) {
@@ -258,7 +259,7 @@ final class ChunkSearch {
   }
 
   /** Starts a way without the slow pieces, and if possible without the rest of their nodes. */
-  private void hedge(Way way, CompletableFuture<?> all) {
+  private void hedge(Way way, CompletableFuture<?> all, long begun) {
     if (result.isDone() || all.isDone() || !isCurrent(way)) {
       return;
     }
@@ -273,25 +274,46 @@ final class ChunkSearch {
     var other =
         way(source -> slow.stream().anyMatch(one -> one.isOn(source.node())))
             .or(() -> way(slow::contains));
-    if (other.isPresent() && parts.times().mayHedge()) {
-      if (takeMemoryNow(other.get().extraBytes())) {
-        var late = List.copyOf(slow);
-        whereabouts.seemSlow(late);
-        var _ = result.thenRun(() -> hedged(all, late));
-        follow(other.get());
-        return;
-      }
-      parts.times().refund();
+    if (other.isEmpty() || !startBeside(other.get(), all, begun)) {
+      whenSlow(all, () -> hedge(way, all, begun));
     }
-    whenSlow(all, () -> hedge(way, all));
   }
 
-  private void hedged(CompletableFuture<?> first, List<PlacedPiece> late) {
-    if (!first.isDone()) {
-      parts.times().refund();
-    } else if (!first.isCompletedExceptionally()) {
-      whereabouts.keptUp(late);
+  /** Follows a second way, if the budgets of reads and of memory allow it. */
+  private boolean startBeside(Way second, CompletableFuture<?> first, long begun) {
+    int cells = (int) second.cells().stream().filter(cell -> !reads.containsKey(cell)).count();
+    if (!parts.times().mayHedge(cells)) {
+      return false;
     }
+    if (!takeMemoryNow(second.extraBytes())) {
+      parts.times().refund(cells);
+      return false;
+    }
+    var late = List.copyOf(slow);
+    whereabouts.seemSlow(late);
+    var _ = result.thenRun(() -> judge(first, begun, late, cells));
+    follow(second);
+    return true;
+  }
+
+  /**
+   * A second way was needed only if it has halved the wait. On busy nodes it often wins by chance,
+   * and then the first way ends soon after it.
+   */
+  private void judge(CompletableFuture<?> first, long begun, List<PlacedPiece> late, int cells) {
+    var needed = new CompletableFuture<Boolean>();
+    var _ = first.whenComplete((_, failed) -> needed.complete(failed != null));
+    long waited = resources.nanoTime().getAsLong() - begun;
+    resources.timer().unless(needed, waited, () -> needed.complete(true));
+    var _ =
+        needed.thenAccept(
+            wasNeeded -> {
+              if (wasNeeded) {
+                parts.times().refund(cells);
+              } else {
+                whereabouts.keptUp(late);
+              }
+            });
   }
 
   /** On any thread. A way that loses may see its cells used again, but nobody gets its chunks. */

@@ -10,9 +10,9 @@ import java.util.function.LongSupplier;
 
 /**
  * When a read counts as slow, so that another way is tried beside it. The time rises when all reads
- * are slow, since second reads would then only add to the load, and second reads that lose have a
- * budget. A node that was lately far slower than usual, or has such a drive, gets little time. Safe
- * for use by several threads.
+ * are slow, since second reads would then only add to the load, and second reads have a budget of
+ * cells, unless they prove to have been needed. A node that was lately far slower than usual, or
+ * has such a drive, gets little time. Safe for use by several threads.
  */
 final class ReadTimes {
   static final Duration SLOW_MIN = Duration.ofMillis(300);
@@ -23,11 +23,13 @@ final class ReadTimes {
   /** How long a node counts as one that was late. */
   static final Duration SUSPICION = Duration.ofSeconds(10);
 
-  /** So many second reads may be in progress, or lose in a row. */
-  static final int HEDGES_MAX = 64;
+  /** Second reads of so many cells may be in progress, or be needless in a row. */
+  static final int HEDGED_CELLS_MAX = 256;
 
-  /** So many reads pay for a second one that loses. */
-  static final int READS_PER_HEDGE = 20;
+  /** So many reads pay for each cell of a needless second read. */
+  static final int READS_PER_HEDGED_CELL = 20;
+
+  private static final int CREDIT_MAX = HEDGED_CELLS_MAX * READS_PER_HEDGED_CELL;
 
   private static final Duration LATE_MIN = Duration.ofMillis(100);
   private static final int SLOW_FACTOR = 4;
@@ -40,7 +42,7 @@ final class ReadTimes {
   private final Map<String, Long> lateAt = new ConcurrentHashMap<>();
 
   /** In reads. */
-  private final AtomicInteger credit = new AtomicInteger(HEDGES_MAX * READS_PER_HEDGE);
+  private final AtomicInteger credit = new AtomicInteger(CREDIT_MAX);
 
   private final AtomicInteger recorded = new AtomicInteger();
   private volatile long usualNanos;
@@ -82,18 +84,18 @@ final class ReadTimes {
         : slowNanos();
   }
 
-  /** Pays for a second read, if the budget allows one. */
-  boolean mayHedge() {
-    return credit.getAndUpdate(left -> left < READS_PER_HEDGE ? left : left - READS_PER_HEDGE)
-        >= READS_PER_HEDGE;
+  /** Pays for a second read of so many cells, if the budget allows it. */
+  boolean mayHedge(int cells) {
+    int cost = cells * READS_PER_HEDGED_CELL;
+    return credit.getAndUpdate(left -> left < cost ? left : left - cost) >= cost;
   }
 
-  /** Pays back a second read that has won, or was not made. */
-  void refund() {
-    earn(READS_PER_HEDGE);
+  /** Pays back a second read that was needed, or was not made. */
+  void refund(int cells) {
+    earn(cells * READS_PER_HEDGED_CELL);
   }
 
   private void earn(int more) {
-    credit.updateAndGet(left -> Math.min(left + more, HEDGES_MAX * READS_PER_HEDGE));
+    credit.updateAndGet(left -> Math.min(left + more, CREDIT_MAX));
   }
 }

@@ -146,7 +146,7 @@ final class Whereabouts {
     slow.addAll(late);
   }
 
-  /** Undoes one call of {@link #seemSlow}, since the second read was no faster. */
+  /** Undoes one call of {@link #seemSlow}, since the second read was hardly faster. */
   synchronized void keptUp(List<PlacedPiece> late) {
     late.forEach(slow::remove);
   }

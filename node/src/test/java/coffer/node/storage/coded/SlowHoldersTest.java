@@ -3,7 +3,6 @@ package coffer.node.storage.coded;
 import static coffer.node.storage.coded.Transfers.CHUNK;
 import static coffer.node.storage.coded.Transfers.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.storage.MemoryCluster;
@@ -87,21 +86,5 @@ final class SlowHoldersTest {
     gateway.disk.blobs.remove(cluster.shard(blob, 0));
     cluster.node(1).refuses = path -> path.matches("read/.*050401/0");
     get(cluster.transfers.download(gateway, blob, LENGTH));
-  }
-
-  @Test
-  void secondReadsThatLoseHaveABudget() {
-    var times = new ReadTimes(() -> 0);
-    for (int hedge = 0; hedge < ReadTimes.HEDGES_MAX; hedge++) {
-      assertTrue(times.mayHedge());
-    }
-    assertFalse(times.mayHedge());
-    times.refund();
-    assertTrue(times.mayHedge());
-    for (int read = 0; read < ReadTimes.READS_PER_HEDGE; read++) {
-      assertFalse(times.mayHedge());
-      times.record(gateway.member, 1);
-    }
-    assertTrue(times.mayHedge());
   }
 }

@@ -1,0 +1,67 @@
+package coffer.node.storage.coded;
+
+import static coffer.node.storage.coded.CodedCluster.CHUNK;
+import static coffer.node.storage.coded.CodedCluster.REGION;
+import static coffer.node.storage.coded.CodedCluster.get;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import coffer.node.storage.StoredRange;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/** Tests that second reads add little to busy nodes, and never run out beside one that hangs. */
+final class SecondReadsTest {
+  private static final int LENGTH = 5 * CHUNK;
+
+  /** The second read of one cell is a decoding of five. */
+  private static final int BURST = ReadTimes.HEDGED_CELLS_MAX / 5;
+
+  private static final int READS = 2 * BURST;
+
+  private final CodedCluster cluster = new CodedCluster(3, 3, 1).coded("5+4");
+  private final CodedCluster.Node gateway = cluster.node(0);
+  private final String blob = cluster.write(LENGTH);
+
+  /** Reads from the shard of node 1, which answers at the given time after a second read is due. */
+  private void readWithLateAnswer(Duration further) {
+    cluster.node(1).hangs = _ -> true;
+    var reader = gateway.blobs.open(REGION, blob, LENGTH);
+    var download = cluster.download(reader, new StoredRange(CHUNK, CHUNK + 10));
+    cluster.pass(ReadTimes.SLOW_MIN);
+    cluster.pass(further);
+    cluster.node(1).resume();
+    get(download);
+  }
+
+  @Test
+  void thoseThatWinNarrowlyAreRationedByTheirCells() {
+    for (int read = 0; read < READS; read++) {
+      readWithLateAnswer(Duration.ofMillis(1));
+    }
+    long decodings = gateway.blobs.counts().decodings();
+    assertTrue(decodings >= BURST && decodings <= BURST + 4, decodings + " decodings");
+    cluster.assertIdle();
+  }
+
+  @Test
+  void thoseThatHalveTheWaitAreFree() {
+    for (int read = 0; read < READS; read++) {
+      readWithLateAnswer(ReadTimes.SLOW_MIN);
+    }
+    assertEquals(READS, gateway.blobs.counts().decodings());
+    cluster.assertIdle();
+  }
+
+  @Test
+  void answeredReadsRefillTheBudget() {
+    var times = new ReadTimes(() -> 0);
+    assertTrue(times.mayHedge(ReadTimes.HEDGED_CELLS_MAX));
+    for (int read = 0; read < 2 * ReadTimes.READS_PER_HEDGED_CELL; read++) {
+      assertFalse(times.mayHedge(2));
+      times.record(gateway.member, 1);
+    }
+    assertTrue(times.mayHedge(2));
+  }
+}
