@@ -25,6 +25,9 @@ final class TlsRecords {
   private static final Logger LOG = LoggerFactory.getLogger(TlsRecords.class);
   private static final ByteBuffer[] NOTHING = {ByteBuffer.allocate(0)};
 
+  /** A record's header ends with the length of the rest, in two bytes. */
+  private static final int HEADER_BYTES = 5;
+
   /** Twice the size of RFC 8446, which the JDK tolerates. */
   private static final int RECORD_BYTES_MAX = 34 * 1024;
 
@@ -41,7 +44,7 @@ final class TlsRecords {
   private static final ThreadLocal<Buffers> BUFFERS = ThreadLocal.withInitial(Buffers::new);
 
   private static final class Buffers {
-    final ByteBuffer received = ByteBuffer.allocate(READ_BYTES_MAX);
+    final ByteBuffer received = ByteBuffer.allocate(HEADER_BYTES + Character.MAX_VALUE);
     final ByteBuffer plain = ByteBuffer.allocate(READ_BYTES_MAX);
     final ByteBuffer record = ByteBuffer.allocate(RECORD_BYTES_MAX);
   }
@@ -71,16 +74,40 @@ final class TlsRecords {
   /** Takes one read, and returns the plaintext of the records that are complete with it. */
   ByteString decrypt(ByteBuffer wire) throws SSLException {
     var buffers = BUFFERS.get();
-    var records = buffers.received.clear();
-    incomplete.copyToBuffer(records);
-    records.put(wire).flip();
+    var received = buffers.received.clear();
+    incomplete.copyToBuffer(received);
     var plain = buffers.plain.clear();
-    for (var status = Status.OK; status == Status.OK && records.hasRemaining(); ) {
-      status = counted(engine.unwrap(records, plain)).getStatus();
-      queueMessages();
-    }
-    incomplete = ByteString.fromByteBuffer(records);
+    do {
+      takeRecord(wire, received);
+      received.flip();
+      for (var status = Status.OK; status == Status.OK && received.hasRemaining(); ) {
+        status = counted(engine.unwrap(received, plain)).getStatus();
+        queueMessages();
+      }
+      if (received.position() == 0 && wire.hasRemaining() && !engine.isInboundDone()) {
+        throw new SSLException("a message is not a TLS record");
+      }
+      received.compact();
+    } while (wire.hasRemaining() && !engine.isInboundDone());
+    incomplete = ByteString.fromByteBuffer(received.flip());
     return ByteString.fromArrayUnsafe(Arrays.copyOf(plain.array(), plain.position()));
+  }
+
+  /**
+   * Completes the record at the start of the buffer, as far as it has arrived. The engine passes
+   * over each byte three times, and a single record stays in the core's first cache meanwhile.
+   */
+  private static void takeRecord(ByteBuffer wire, ByteBuffer record) {
+    takeUpTo(HEADER_BYTES, wire, record);
+    if (record.position() >= HEADER_BYTES) {
+      takeUpTo(HEADER_BYTES + record.getChar(HEADER_BYTES - Character.BYTES), wire, record);
+    }
+  }
+
+  private static void takeUpTo(int end, ByteBuffer wire, ByteBuffer record) {
+    int count = Math.clamp((long) end - record.position(), 0, wire.remaining());
+    wire.get(record.array(), record.position(), count);
+    record.position(record.position() + count);
   }
 
   /** A key update of TLS 1.3 ends like a handshake, but costs little. */

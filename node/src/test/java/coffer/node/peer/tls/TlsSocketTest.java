@@ -8,13 +8,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.http.server.socket.Acceptor;
 import coffer.http.server.socket.SocketSelector;
 import com.typesafe.config.ConfigFactory;
+import java.io.FilterOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.security.KeyStore;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
@@ -200,6 +203,40 @@ final class TlsSocketTest {
       tls.getOutputStream().write(new byte[20_000]);
       tls.shutdownOutput();
       assertEquals(20_000, tls.getInputStream().readAllBytes().length);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 4, 5, 6, 41})
+  void recordsMayArriveCutAnywhere(int bytesPerWrite) throws IOException {
+    var wire =
+        new Socket() {
+          @Override
+          public OutputStream getOutputStream() throws IOException {
+            return new FilterOutputStream(super.getOutputStream()) {
+              @Override
+              public void write(byte[] bytes, int from, int length) throws IOException {
+                for (int at = 0; at < length; at += bytesPerWrite) {
+                  out.write(bytes, from + at, Math.min(bytesPerWrite, length - at));
+                }
+              }
+            };
+          }
+        };
+    try (wire) {
+      wire.setTcpNoDelay(true);
+      wire.setSoTimeout(60_000);
+      wire.connect(new InetSocketAddress(LOOPBACK, acceptor.port()));
+      echo(over(wire, "TLSv1.3"), 17_000, 17_000);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"474554202f20", "160301ffff01", "8fff01030300"})
+  void bytesThatAreNoRecordEndTheConnection(String start) throws IOException {
+    try (var wire = connect()) {
+      wire.getOutputStream().write(Arrays.copyOf(HexFormat.of().parseHex(start), 5_000));
+      assertTrue(wire.getInputStream().readAllBytes().length < 32, "alerts at most");
     }
   }
 
