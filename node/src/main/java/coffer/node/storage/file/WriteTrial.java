@@ -7,10 +7,11 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,8 +26,13 @@ public final class WriteTrial {
   private static final String FILE = "write-trial";
   private static final int BYTES = 2 << 20;
   private static final int ALIGNED_BYTES = 4096;
-  private static final int PAIRS = 5;
-  private static final long NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(1_000);
+  private static final long NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(2_000);
+
+  /** Direct writes are chosen once they have kept up in so many pairs of writes. */
+  private static final int KEPT_UP = 4;
+
+  /** The page cache is chosen if they fall behind in so many first. */
+  private static final int BEHIND = 8;
 
   /**
    * How many times as long a direct write may take. The trial flatters the page cache, which gets
@@ -37,7 +43,7 @@ public final class WriteTrial {
   private WriteTrial() {}
 
   /**
-   * Returns the known result, or measures for 1 s at most and keeps the result. On a machine that
+   * Returns the known result, or measures for 2 s at most and keeps the result. On a machine that
    * is too busy for that, the next start measures again.
    */
   public static WriteMode of(Path folder) {
@@ -86,33 +92,34 @@ public final class WriteTrial {
 
   private static Optional<WriteMode> measure(Path file) throws IOException {
     var block = block(BYTES);
-    var cached = new long[PAIRS];
-    var direct = new long[PAIRS];
+    var slowdowns = new ArrayList<Double>();
     long since = System.nanoTime();
     try {
-      for (int pair = 0; pair < PAIRS; pair++) {
-        if (System.nanoTime() - since > NANOS_MAX) {
-          return Optional.empty();
-        }
-        cached[pair] = nanos(file, WriteMode.CACHED, block);
-        direct[pair] = nanos(file, WriteMode.DIRECT, block);
+      while (choose(slowdowns).isEmpty() && System.nanoTime() - since <= NANOS_MAX) {
+        double cached = nanos(file, WriteMode.CACHED, block);
+        slowdowns.add(nanos(file, WriteMode.DIRECT, block) / cached);
       }
+      return choose(slowdowns);
     } catch (IOException | UnsupportedOperationException refused) {
       LOG.info("the disk does not support direct writes: {}", Reason.of(refused));
       return Optional.of(WriteMode.CACHED);
     } finally {
       Files.deleteIfExists(file);
     }
-    return Optional.of(choose(cached, direct));
   }
 
-  /** Compares the best times, since whatever else the machine does only adds to them. */
-  static WriteMode choose(long[] cached, long[] direct) {
-    return best(direct) <= HANDICAP * best(cached) ? WriteMode.DIRECT : WriteMode.CACHED;
-  }
-
-  private static long best(long[] nanos) {
-    return LongStream.of(nanos).min().orElseThrow();
+  /**
+   * Lets the pairs of writes vote, so that no single one decides: a start is busy, and its drives
+   * may share a disk. Empty while more pairs are needed.
+   *
+   * @param slowdowns for each pair, how many times as long the direct write took
+   */
+  static Optional<WriteMode> choose(List<Double> slowdowns) {
+    long keptUp = slowdowns.stream().filter(times -> times <= HANDICAP).count();
+    if (keptUp >= KEPT_UP) {
+      return Optional.of(WriteMode.DIRECT);
+    }
+    return slowdowns.size() - keptUp >= BEHIND ? Optional.of(WriteMode.CACHED) : Optional.empty();
   }
 
   private static long nanos(Path file, WriteMode mode, ByteBuffer block) throws IOException {

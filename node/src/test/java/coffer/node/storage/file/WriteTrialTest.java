@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,10 +17,17 @@ final class WriteTrialTest {
 
   @Test
   void directWritesAreChosenUnlessMuchSlower() {
-    long[] cached = {900, 100, 110};
-    assertEquals(WriteMode.DIRECT, WriteTrial.choose(cached, new long[] {50, 60, 70}));
-    assertEquals(WriteMode.DIRECT, WriteTrial.choose(cached, new long[] {800, 700, 140}));
-    assertEquals(WriteMode.CACHED, WriteTrial.choose(cached, new long[] {170, 180, 190}));
+    assertEquals(Optional.of(WriteMode.DIRECT), WriteTrial.choose(Collections.nCopies(4, 1.4)));
+    assertEquals(Optional.of(WriteMode.CACHED), WriteTrial.choose(Collections.nCopies(8, 1.7)));
+  }
+
+  @Test
+  void disturbedPairsDoNotDecide() {
+    var sixDrivesOnOneDisk = List.of(4.5, 1.6, 2.7, 2.0, 1.7, 3.0, 3.4, 0.7, 0.8, 0.6, 0.4);
+    assertEquals(Optional.empty(), WriteTrial.choose(sixDrivesOnOneDisk.subList(0, 7)));
+    assertEquals(Optional.of(WriteMode.DIRECT), WriteTrial.choose(sixDrivesOnOneDisk));
+    var slowDisk = List.of(0.3, 2.0, 2.1, 1.2, 1.9, 2.0, 2.2, 1.9, 2.0, 2.0);
+    assertEquals(Optional.of(WriteMode.CACHED), WriteTrial.choose(slowDisk));
   }
 
   @Test
