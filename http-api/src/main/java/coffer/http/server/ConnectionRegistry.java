@@ -23,6 +23,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -176,6 +177,14 @@ final class ConnectionRegistry {
       return known == null ? Integer.MAX_VALUE : known.bytes(bySpeed);
     }
 
+    @Override
+    public void whenSent(ByteString piece, Runnable receipt) {
+      var known = window;
+      if (known != null) {
+        known.receipts().whenSent(piece, receipt);
+      }
+    }
+
     /**
      * This connection as a request sees it that a proxy has passed on. The next one may be another
      * client's, so an anonymous request does not inherit the standing of a signed one.
@@ -203,6 +212,11 @@ final class ConnectionRegistry {
         @Override
         public int sendWindow(boolean bySpeed) {
           return TrackedConnection.this.sendWindow(bySpeed);
+        }
+
+        @Override
+        public void whenSent(ByteString piece, Runnable receipt) {
+          TrackedConnection.this.whenSent(piece, receipt);
         }
 
         @Override

@@ -1,5 +1,7 @@
 package coffer.http.wire;
 
+import org.apache.pekko.util.ByteString;
+
 /** The client connection of a request. */
 public interface Connection {
   /** A connection that is not subject to limits. */
@@ -44,4 +46,7 @@ public interface Connection {
   default int sendWindow(boolean bySpeed) {
     return Integer.MAX_VALUE;
   }
+
+  /** As {@link coffer.store.object.TransferPace#whenSent}. */
+  default void whenSent(ByteString piece, Runnable receipt) {}
 }

@@ -1,5 +1,7 @@
 package coffer.store.object;
 
+import org.apache.pekko.util.ByteString;
+
 /**
  * What the store knows of the speed of a transfer's client. A fast client is served with buffers of
  * several MiB, for which the node has admitted it. A slow one gives that admission to others, so
@@ -21,6 +23,12 @@ public interface TransferPace {
   default int pieceBytes() {
     return Integer.MAX_VALUE;
   }
+
+  /**
+   * Announces a download's next element. The receipt runs once nothing reads this element or an
+   * earlier one any more, or never if that is not known. It must not block.
+   */
+  default void whenSent(ByteString piece, Runnable receipt) {}
 
   /** Keeps the transfer admitted at any speed, because it holds memory that it cannot release. */
   default void keepAdmitted() {}

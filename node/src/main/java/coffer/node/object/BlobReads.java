@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
 import org.apache.pekko.util.ByteString;
 
 /**
@@ -66,7 +67,7 @@ final class BlobReads {
    * Reads as much as this node has in memory and is authentic, which may be nothing. That needs no
    * other thread, and a piece is small enough to stay in the core's cache until it is decrypted.
    */
-  ByteString readCached(Slice slice) {
+  ByteString readCached(Slice slice, IntFunction<byte[]> arrays) {
     var found = ByteString.emptyByteString();
     if (!ahead.isEmpty()) {
       return found;
@@ -88,7 +89,8 @@ final class BlobReads {
                     decryptor,
                     stored,
                     range.firstIndex(),
-                    Math.ceilDiv(read, Segments.STORED_BYTES)));
+                    Math.ceilDiv(read, Segments.STORED_BYTES),
+                    arrays));
       }
       return found;
     } catch (TamperedException foundAgainByTheNextRead) {
@@ -103,8 +105,8 @@ final class BlobReads {
    *
    * @param caller runs the work that follows a wait
    */
-  CompletionStage<ByteString> readChunk(Slice slice, Executor caller) {
-    var reads = chunks(slice);
+  CompletionStage<ByteString> readChunk(Slice slice, IntFunction<byte[]> arrays, Executor caller) {
+    var reads = chunks(slice, arrays);
     var range = stored(slice);
     readAhead(reads, range.firstChunk(), range.lastChunk());
     return Download.continueOn(caller, ahead.getFirst())
@@ -133,18 +135,19 @@ final class BlobReads {
 
   /** Reads the slice's part of any one chunk, and nothing ahead. */
   CompletionStage<ByteString> readAlone(Slice slice, int chunk) {
-    var reads = chunks(slice);
+    var reads = chunks(slice, byte[]::new);
     return reads.read(chunk).thenCompose(reads::open);
   }
 
-  private ReplicaReads chunks(Slice slice) {
+  private ReplicaReads chunks(Slice slice, IntFunction<byte[]> arrays) {
     return new ReplicaReads(
         slice.extent(),
         blob,
         stored(slice),
         buffers,
         (stored, chunk) ->
-            slice.decrypt(decryptor, stored, (long) chunk * SEGMENTS_PER_CHUNK, SEGMENTS_PER_CHUNK),
+            slice.decrypt(
+                decryptor, stored, (long) chunk * SEGMENTS_PER_CHUNK, SEGMENTS_PER_CHUNK, arrays),
         lost);
   }
 

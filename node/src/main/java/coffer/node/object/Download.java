@@ -41,6 +41,7 @@ final class Download {
   private final TransferPace pace;
   private final Executor threads;
   private boolean reserved = true;
+  private PlaintextArrays arrays = new PlaintextArrays();
   private int index;
   private @Nullable Part part;
 
@@ -114,12 +115,12 @@ final class Download {
       reads.dropReadAhead();
     }
     var piece = reads.head(rest, pace.pieceBytes());
-    var cached = reads.readCached(piece);
+    var cached = reads.readCached(piece, arrays::take);
     if (!cached.isEmpty()) {
       return CompletableFuture.completedFuture(cached);
     }
     if (reserved) {
-      return fast ? reads.readChunk(rest, caller) : reads.readSegments(piece);
+      return fast ? reads.readChunk(rest, arrays::take, caller) : reads.readSegments(piece);
     }
     // The memory covers the whole chunk, which is read if the segments are damaged.
     return continueOn(threads, memory.reserveInProgress(BlobStore.CHUNK_BYTES))
@@ -143,6 +144,8 @@ final class Download {
     }
     if (!reserved || pace.isSlow()) {
       release();
+    } else if (ready.isEmpty() && !isComplete()) {
+      pace.whenSent(taken, arrays.receipt());
     }
     return taken;
   }
@@ -154,6 +157,7 @@ final class Download {
   /** Gives all memory back. What was read and not taken is read again if the download goes on. */
   void release() {
     ready = EMPTY;
+    arrays = new PlaintextArrays();
     if (part instanceof Part.Stored(var reads)) {
       reads.dropReadAhead();
     }

@@ -6,6 +6,7 @@ import coffer.kms.envelope.TamperedException;
 import coffer.node.index.record.Extent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 import org.apache.pekko.util.ByteString;
 
 /** A range of the plaintext of one extent. */
@@ -45,13 +46,25 @@ record Slice(Extent extent, long from, long length) {
     return decryptor.segments().range(extent.plainLength(), from, length);
   }
 
+  /** Decrypts the slice's part of some consecutive segments into a new array. */
+  ByteString decrypt(StreamDecryptor decryptor, byte[] stored, long storedFirst, int storedCount)
+      throws TamperedException {
+    return decrypt(decryptor, stored, storedFirst, storedCount, byte[]::new);
+  }
+
   /**
    * Decrypts the slice's part of some consecutive segments into one array.
    *
    * @param stored begins with the segment {@code storedFirst}
    * @param storedCount number of segments in it, unless the extent ends before
+   * @param arrays gives an array of the length, all of which is overwritten
    */
-  ByteString decrypt(StreamDecryptor decryptor, byte[] stored, long storedFirst, int storedCount)
+  ByteString decrypt(
+      StreamDecryptor decryptor,
+      byte[] stored,
+      long storedFirst,
+      int storedCount,
+      IntFunction<byte[]> arrays)
       throws TamperedException {
     long plainLength = extent.plainLength();
     var segments = decryptor.segments();
@@ -60,7 +73,7 @@ record Slice(Extent extent, long from, long length) {
     long last = Math.min(range.lastIndex(), storedFirst + storedCount - 1);
     long begin = Math.max(from, first * segments.plainBytes());
     long end = Math.min(from + length, (last + 1) * segments.plainBytes());
-    var plain = new byte[(int) (end - begin)];
+    var plain = arrays.apply((int) (end - begin));
     for (long index = first; index <= last; index++) {
       int offset = (int) (Segments.storedOffset(index) - Segments.storedOffset(storedFirst));
       int sealed = segments.storedLengthOf(index, plainLength);

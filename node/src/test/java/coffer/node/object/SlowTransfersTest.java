@@ -2,6 +2,7 @@ package coffer.node.object;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -26,6 +27,8 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,6 +90,22 @@ final class SlowTransfersTest {
   private static final class FakePace implements TransferPace {
     private volatile boolean slow;
     private volatile Runnable listener = () -> {};
+
+    /** The receipts of the pieces that were announced, by their identity. */
+    private final Map<ByteString, Runnable> receipts =
+        Collections.synchronizedMap(new IdentityHashMap<>());
+
+    /** Does what a socket does: it copies the piece, and then frees it. */
+    ByteString send(ByteString piece) {
+      var copy = ByteString.fromArrayUnsafe(piece.toArray());
+      Optional.ofNullable(receipts.remove(piece)).ifPresent(Runnable::run);
+      return copy;
+    }
+
+    @Override
+    public void whenSent(ByteString piece, Runnable receipt) {
+      receipts.put(piece, receipt);
+    }
 
     void setSlow(boolean now) {
       slow = now;
@@ -161,9 +180,32 @@ final class SlowTransfersTest {
             .map(
                 piece -> {
                   pace.setSlow(random.nextInt(5) > 0);
-                  return piece;
+                  return pace.send(piece);
                 });
     assertArrayEquals(all.drop(from).toArray(), collect(changing).join());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 4 * CHUNK})
+  void downloadFillsItsOwnArraysAgainOnceTheyAreSent(int cachedBytes) {
+    blobs.cachedBytes = cachedBytes;
+    var extents = stored(3 * CHUNK);
+    var expected = content(3 * CHUNK).toArray();
+    var firsts = new ArrayList<ByteString>();
+    var sent =
+        download(extents, 0)
+            .map(
+                piece -> {
+                  firsts.add(piece.take(100));
+                  return pace.send(piece);
+                });
+    assertArrayEquals(expected, collect(sent).join());
+    var overwritten = firsts.getFirst().toArray();
+    assertFalse(Arrays.equals(Arrays.copyOf(expected, 100), overwritten));
+
+    var keptWithoutReceipts = collect(download(extents, 1)).join();
+    assertArrayEquals(Arrays.copyOfRange(expected, 1, expected.length), keptWithoutReceipts);
+    assertArrayEquals(overwritten, firsts.getFirst().toArray());
   }
 
   @Test

@@ -3,6 +3,7 @@ package coffer.http.server.load;
 import coffer.store.object.TransferPace;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -114,6 +115,11 @@ final class AdmittedTransfer implements TransferPace {
         .applicant()
         .connection()
         .sendWindow(isSlow() || lane.slowTransfers() >= SLOW_CROWD);
+  }
+
+  @Override
+  public void whenSent(ByteString piece, Runnable receipt) {
+    entry.applicant().connection().whenSent(piece, receipt);
   }
 
   @Override

@@ -24,6 +24,7 @@ public final class SendWindow {
 
   private final AtomicLong budgetLeft;
   private final LongSupplier nanoTime;
+  private final SendReceipts receipts = new SendReceipts();
   private volatile long recentBytes;
   private volatile long halvedAt;
   private long countedBytes;
@@ -50,6 +51,11 @@ public final class SendWindow {
         ? Integer.highestOneBit(
             Math.clamp(recentAfter(halfLives()) / RECENT_SHARE, BYTES_MIN, BYTES_MAX))
         : BYTES_MAX;
+  }
+
+  /** Where a download learns that a piece has been sent. */
+  public SendReceipts receipts() {
+    return receipts;
   }
 
   private long halfLives() {

@@ -17,6 +17,7 @@ final class SocketOutput {
   private final SendListener listener;
   private ByteString unwritten = ByteString.emptyByteString();
   private int elementBytes;
+  private Runnable receipt = SendReceipts.NONE;
 
   SocketOutput(
       SocketChannel socket, @Nullable TlsRecords tls, SendWindow window, SendListener listener) {
@@ -30,6 +31,7 @@ final class SocketOutput {
   void offer(ByteString element) {
     unwritten = element;
     elementBytes = element.size();
+    receipt = window.receipts().take(element);
     if (elementBytes > 0) {
       listener.offered(element);
     }
@@ -66,6 +68,7 @@ final class SocketOutput {
       tls.written(passage);
     }
     if (!isPending()) {
+      receipt.run();
       endElement();
     }
     return count;
@@ -76,6 +79,8 @@ final class SocketOutput {
    */
   void stall() {
     unwritten = unwritten.compact();
+    // The receipt would keep that array too.
+    receipt = SendReceipts.NONE;
     window.holds(heldBytes());
   }
 
@@ -84,6 +89,7 @@ final class SocketOutput {
     int sent = Math.max(0, elementBytes - heldBytes());
     unwritten = ByteString.emptyByteString();
     elementBytes = 0;
+    receipt = SendReceipts.NONE;
     window.sent(sent);
     if (sent > 0) {
       listener.sent(sent);
