@@ -80,10 +80,29 @@ public final class ConsoleReport {
         out.println(name(side.name()) + ": " + shares);
       }
     }
+    if (measured.testCase().bytes() >= MIB
+        && measured.first().turns().size() >= INTERVAL_TURNS_MIN) {
+      for (int i = 1; i < measured.sides().size(); i++) {
+        cpuRatioPerMib(measured, i);
+      }
+    }
+  }
+
+  private void cpuRatioPerMib(CaseResult measured, int index) {
+    var ratio = measured.cpuPerByteRatio(index);
+    if (Double.isFinite(ratio.median())) {
+      out.printf(
+          "%s / %s, CPU time per MiB: %s, with 95 %% from %s to %s%n",
+          name(measured.sides().get(index).name()),
+          name(measured.first().name()),
+          Metric.number(ratio.median()),
+          Metric.number(ratio.low()),
+          Metric.number(ratio.high()));
+    }
   }
 
   private void costsPerMib(CaseResult.SideResult side) {
-    double millis = side.perByte(turn -> turn.cpuMicros() * turn.operations()) * MIB / 1e3;
+    double millis = side.cpuMicrosPerByte() * MIB / 1e3;
     if (Double.isFinite(millis)) {
       out.printf(
           "%s, per MiB: %s ms of CPU time; system calls read %s MiB and write %s%n",

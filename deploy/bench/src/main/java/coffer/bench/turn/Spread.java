@@ -55,6 +55,22 @@ public record Spread(double median, double low, double high) {
     return of(sorted.subList(outside, count - outside));
   }
 
+  /**
+   * Creates an estimate, in the place of the median, with its 95 % confidence interval by the
+   * jackknife.
+   *
+   * @param partial the same estimate without each of at least five rounds in turn
+   */
+  static Spread ofJackknife(double estimate, List<Double> partial) {
+    double freedom = partial.size() - 1;
+    double mean = partial.stream().mapToDouble(one -> one).average().orElseThrow();
+    double squares = partial.stream().mapToDouble(one -> (one - mean) * (one - mean)).sum();
+    // This approximates the quantile of Student's t.
+    double quantile = 1.96 + 2.4 / freedom + 3 / (freedom * freedom);
+    double margin = quantile * Math.sqrt(squares * freedom / partial.size());
+    return new Spread(estimate, estimate - margin, estimate + margin);
+  }
+
   /** Whether all values are on the same side of 1, the minimum requirement for a difference. */
   public boolean clear() {
     return low > 1 || high < 1;

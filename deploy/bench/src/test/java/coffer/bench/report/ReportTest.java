@@ -97,6 +97,8 @@ final class ReportTest {
     assertTrue(lines.get(10).matches(" *95 % from +1.000 .* 1.050 +- +-"), lines.get(10));
     assertTrue(lines.get(11).matches(" *95 % to +1.000 .* 1.140 +- +-"), lines.get(11));
     assertTrue(lines.get(12).startsWith("A, per MiB: 25.60 ms of CPU time;"), lines.get(12));
+    // The mean of B's turns is 107, and Student's t gives it a margin of 6.8.
+    assertEquals("B / A, CPU time per MiB: 1.070, with 95 % from 1.002 to 1.138", lines.getLast());
   }
 
   @Test
