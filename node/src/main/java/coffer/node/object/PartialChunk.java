@@ -4,13 +4,16 @@ import coffer.kms.envelope.Segments;
 import coffer.kms.envelope.StreamEncryptor;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.CiphertextBuffers;
+import coffer.node.storage.SharedArray;
 import coffer.node.storage.Spool;
 import coffer.node.storage.StorageFailures;
 import java.nio.ByteBuffer;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +30,7 @@ final class PartialChunk {
   private byte[] array = NO_BYTES;
   private int length;
   private long storedBefore;
+  private @Nullable CRC32C sum;
   private @Nullable Spool spool;
   private CompletionStage<Void> spooled = CompletableFuture.completedFuture(null);
 
@@ -61,12 +65,28 @@ final class PartialChunk {
    */
   void seal(byte[] plain, int offset, int plainLength, boolean last) {
     if (spool == null) {
-      length += encryptor.seal(plain, offset, plainLength, last, allocated(), length);
+      int sealed = encryptor.seal(plain, offset, plainLength, last, allocated(), length);
+      add(array, length, sealed);
     } else {
       var sealed = encryptor.seal(plain, offset, plainLength, last);
+      add(sealed, 0, sealed.length);
       spooled = spool.add(sealed, sealed.length, _ -> {});
-      length += sealed.length;
     }
+  }
+
+  private void add(byte[] sealed, int offset, int bytes) {
+    if (sum != null) {
+      sum.update(sealed, offset, bytes);
+    }
+    length += bytes;
+  }
+
+  /**
+   * Gives the chunk that has not begun yet a checksum. That costs a third as much while each
+   * segment is still in the core's cache.
+   */
+  void sumNext() {
+    sum = new CRC32C();
   }
 
   /** The array is sized for the rest of the stream, or for a whole chunk if that is longer. */
@@ -77,12 +97,14 @@ final class PartialChunk {
     return array;
   }
 
-  /** Returns the array of a chunk that is in memory, and begins the next chunk. */
-  byte[] take() {
+  /** Returns a chunk that is in memory, and begins the next one. */
+  SharedArray take() {
     if (spool != null) {
       throw new IllegalStateException("the chunk is in a spool");
     }
-    var taken = array;
+    var known = sum == null ? OptionalInt.empty() : OptionalInt.of((int) sum.getValue());
+    var taken = new SharedArray(array, length, known, buffers::give);
+    sum = null;
     array = NO_BYTES;
     storedBefore += length;
     length = 0;

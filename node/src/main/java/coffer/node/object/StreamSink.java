@@ -396,9 +396,12 @@ final class StreamSink
           writer == null ? Timeline.within(timed, () -> blob(blobs, bucket, storedLength)) : writer;
       writer = to;
       inFlight++;
-      int length = chunk.length();
+      var full = chunk.take();
+      if (to.usesSums()) {
+        chunk.sumNext();
+      }
       holders.incrementAndGet();
-      to.append(chunk.take(), length, buffers::give)
+      to.append(full)
           .whenComplete(
               (nothing, cause) -> {
                 release();
@@ -432,7 +435,7 @@ final class StreamSink
       if (writer == null && chunkFill <= INLINE_BYTES_MAX) {
         blobs.requireRoom(chunkFill);
         ended = true;
-        var ciphertext = Arrays.copyOf(chunk.take(), chunkFill);
+        var ciphertext = Arrays.copyOf(chunk.take().bytes, chunkFill);
         written.complete(new Written(plainLength, new Extent.Inline(ciphertext)));
         return;
       }

@@ -28,6 +28,18 @@ public interface BlobWriter {
     return append(bytes, length).thenRun(() -> reuse.accept(bytes));
   }
 
+  /** Appends the next chunk, and releases it once nothing reads it any more. */
+  default CompletionStage<Void> append(SharedArray chunk) {
+    return append(chunk.bytes, chunk.length, _ -> chunk.release());
+  }
+
+  /**
+   * Whether it asks for each chunk's {@link SharedArray#sum}, which the caller may have for less.
+   */
+  default boolean usesSums() {
+    return false;
+  }
+
   /**
    * Reads the bytes of an earlier append back before the blob is finished. Only a file on this node
    * can do that.

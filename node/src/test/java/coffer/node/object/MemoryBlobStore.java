@@ -6,6 +6,8 @@ import coffer.node.storage.BlobReader;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.BlobWriter;
 import coffer.node.storage.MemoryLocalBlobs;
+import coffer.node.storage.ShardSums;
+import coffer.node.storage.SharedArray;
 import coffer.node.storage.Spool;
 import coffer.node.storage.StorageFailures;
 import coffer.node.storage.StoredRange;
@@ -92,6 +94,19 @@ final class MemoryBlobStore implements BlobStore {
           chunks.add(Arrays.copyOf(bytes, length));
         }
         return CompletableFuture.completedFuture(null);
+      }
+
+      @Override
+      public boolean usesSums() {
+        return true;
+      }
+
+      @Override
+      public CompletionStage<Void> append(SharedArray chunk) {
+        if (chunk.sum() != ShardSums.Sum.ofCell(chunk.bytes, chunk.length)) {
+          throw new IllegalArgumentException("a chunk came with a wrong checksum");
+        }
+        return BlobWriter.super.append(chunk);
       }
 
       @Override

@@ -1,7 +1,7 @@
 package coffer.node.storage.coded;
 
+import coffer.node.storage.SharedArray;
 import coffer.node.storage.replica.QuorumWriter;
-import coffer.node.storage.replica.SharedArray;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;

@@ -3,10 +3,10 @@ package coffer.node.storage.coded;
 import coffer.kms.stage.Reason;
 import coffer.node.storage.BlobWriter;
 import coffer.node.storage.ShardSums;
+import coffer.node.storage.SharedArray;
 import coffer.node.storage.StorageFailures;
 import coffer.node.storage.replica.QuorumWriter;
 import coffer.node.storage.replica.QuorumWriter.Remains;
-import coffer.node.storage.replica.SharedArray;
 import coffer.node.storage.replica.Stragglers;
 import coffer.store.Failure;
 import coffer.store.StoreException;
@@ -115,8 +115,17 @@ final class RestartingBlob implements BlobWriter {
 
   @Override
   public CompletionStage<Void> append(byte[] bytes, int length, Consumer<byte[]> reuse) {
+    return append(new SharedArray(bytes, length, reuse));
+  }
+
+  @Override
+  public boolean usesSums() {
+    return true;
+  }
+
+  @Override
+  public CompletionStage<Void> append(SharedArray chunk) {
     var done = new CompletableFuture<Void>();
-    var chunk = new SharedArray(bytes, length, reuse);
     // The caller has just filled the array, so the sum is cheapest now.
     int chunkSum = chunk.sum();
     turns.run(

@@ -3,11 +3,14 @@ package coffer.node.storage.coded;
 import coffer.node.peer.placement.Code;
 import coffer.node.storage.CiphertextBuffers;
 import coffer.node.storage.ShardSums;
+import coffer.node.storage.SharedArray;
+import coffer.node.storage.erasure.BlockListener;
 import coffer.node.storage.erasure.Stripes;
-import coffer.node.storage.replica.SharedArray;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 
 /** The parity and checksums of one blob, stripe by stripe. For one thread at a time. */
 final class StripeEncoder {
@@ -33,14 +36,25 @@ final class StripeEncoder {
   List<SharedArray> encode(List<SharedArray> chunks, long bytesSoFar) {
     var stripes = Stripes.of(blobId, code, bytesSoFar);
     int length = stripes.cellBytes(stripe);
-    var all =
-        stripes.encode(stripe++, chunks.stream().map(chunk -> chunk.bytes).toList(), buffers::take);
+    var paritySums = Stream.generate(CRC32C::new).limit(code.parity()).toList();
+    BlockListener summing =
+        (parity, from, bytes) -> {
+          for (int at = 0; at < parity.length; at++) {
+            paritySums.get(at).update(parity[at], from, bytes);
+          }
+        };
+    var data = chunks.stream().map(chunk -> chunk.bytes).toList();
+    var all = stripes.encode(stripe++, data, buffers::take, summing);
     var cells = new ArrayList<SharedArray>(code.width());
     for (int shard = 0; shard < code.width(); shard++) {
       var bytes = all[shard];
       boolean isChunk = shard < chunks.size() && chunks.get(shard).bytes == bytes;
+      var sum =
+          shard < code.data()
+              ? OptionalInt.empty()
+              : OptionalInt.of((int) paritySums.get(shard - code.data()).getValue());
       cells.add(
-          isChunk ? chunks.get(shard).share() : new SharedArray(bytes, length, buffers::give));
+          isChunk ? chunks.get(shard).share() : new SharedArray(bytes, length, sum, buffers::give));
       sums.get(shard).add(cells.getLast().sum());
     }
     chunks.forEach(SharedArray::release);

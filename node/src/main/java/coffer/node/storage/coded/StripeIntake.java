@@ -1,9 +1,9 @@
 package coffer.node.storage.coded;
 
 import coffer.node.storage.BlobStore;
+import coffer.node.storage.SharedArray;
 import coffer.node.storage.Spool;
 import coffer.node.storage.disk.LocalBlobs;
-import coffer.node.storage.replica.SharedArray;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -54,6 +54,12 @@ final class IsalKernel implements Kernel {
 
   @Override
   public void multiply(int[][] factors, byte[][] in, byte[][] out, int length) {
+    multiply(factors, in, out, length, BlockListener.NONE);
+  }
+
+  @Override
+  public void multiply(
+      int[][] factors, byte[][] in, byte[][] out, int length, BlockListener listener) {
     try (var arena = Arena.ofConfined()) {
       var tables = tables(factors, in.length, arena);
       var sources = Blocks.allocate(in.length, arena);
@@ -64,6 +70,7 @@ final class IsalKernel implements Kernel {
         encodeData.invokeExact(
             bytes, in.length, out.length, tables, sources.pointers, targets.pointers);
         targets.drain(out, from, bytes);
+        listener.computed(out, from, bytes);
       }
     } catch (RuntimeException | Error failed) {
       throw failed;

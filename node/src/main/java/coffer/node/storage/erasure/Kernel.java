@@ -8,4 +8,11 @@ interface Kernel {
    * @param length of the cells; the arrays may be longer
    */
   void multiply(int[][] factors, byte[][] in, byte[][] out, int length);
+
+  /** The same for a caller that reads the result at once. */
+  default void multiply(
+      int[][] factors, byte[][] in, byte[][] out, int length, BlockListener listener) {
+    multiply(factors, in, out, length);
+    listener.computed(out, 0, length);
+  }
 }

@@ -100,9 +100,13 @@ public final class ReedSolomon {
    * @param length of the cells; the arrays may be longer
    */
   public void compute(byte[][] in, byte[][] out, int length) {
+    compute(in, out, length, BlockListener.NONE);
+  }
+
+  void compute(byte[][] in, byte[][] out, int length, BlockListener listener) {
     if (in.length != sources || out.length != factors.length) {
       throw new IllegalArgumentException("not the cells of these shards");
     }
-    Kernels.FASTEST.multiply(factors, in, out, length);
+    Kernels.FASTEST.multiply(factors, in, out, length, listener);
   }
 }

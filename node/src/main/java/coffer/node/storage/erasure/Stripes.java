@@ -136,11 +136,17 @@ public record Stripes(Code code, long blobBytes, boolean small) {
    * @param arrays gives an array of the length for each cell of parity
    */
   public byte[][] encode(int stripe, List<byte[]> chunks, IntFunction<byte[]> arrays) {
+    return encode(stripe, chunks, arrays, BlockListener.NONE);
+  }
+
+  /** The same, with a listener for the cells of parity. */
+  public byte[][] encode(
+      int stripe, List<byte[]> chunks, IntFunction<byte[]> arrays, BlockListener listener) {
     int length = cellBytes(stripe);
     var data = cells(stripe, chunks);
     var parity = new byte[code.parity()][];
     Arrays.setAll(parity, _ -> arrays.apply(length));
-    ReedSolomon.encoding(code).compute(data, parity, length);
+    ReedSolomon.encoding(code).compute(data, parity, length, listener);
     return Stream.concat(Stream.of(data), Stream.of(parity)).toArray(byte[][]::new);
   }
 

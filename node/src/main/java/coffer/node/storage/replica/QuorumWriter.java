@@ -25,14 +25,6 @@ public interface QuorumWriter extends BlobWriter {
   }
 
   /**
-   * Appends the next chunk, and releases it once nothing reads it any more. A writer that needs the
-   * chunk's checksum shares it with the caller.
-   */
-  default CompletionStage<Void> append(SharedArray chunk) {
-    return append(chunk.bytes, chunk.length, _ -> chunk.release());
-  }
-
-  /**
    * Completes once the blob has failed: with its remains, or with its error if there are none.
    * Never completes for a blob that becomes durable and is kept.
    */

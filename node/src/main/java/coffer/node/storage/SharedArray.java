@@ -1,6 +1,5 @@
-package coffer.node.storage.replica;
+package coffer.node.storage;
 
-import coffer.node.storage.ShardSums;
 import java.util.Arrays;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -15,10 +14,18 @@ public final class SharedArray {
   public final int length;
   private final Consumer<byte[]> reuse;
   private final AtomicInteger readers = new AtomicInteger(1);
-  private volatile OptionalInt sum = OptionalInt.empty();
+  private volatile OptionalInt sum;
 
   /** The caller is the first reader. */
   public SharedArray(byte[] bytes, int length, Consumer<byte[]> reuse) {
+    this(bytes, length, OptionalInt.empty(), reuse);
+  }
+
+  /**
+   * @param sum the CRC32C of the content, if the caller has it
+   */
+  public SharedArray(byte[] bytes, int length, OptionalInt sum, Consumer<byte[]> reuse) {
+    this.sum = sum;
     this.bytes = bytes;
     this.length = length;
     this.reuse = reuse;
