@@ -82,8 +82,8 @@ final class PartialChunk {
   }
 
   /**
-   * Gives the chunk that has not begun yet a checksum. That costs a third as much while each
-   * segment is still in the core's cache.
+   * Gives the chunk that has not begun yet a checksum. That is cheaper while each segment is still
+   * in the core's cache.
    */
   void sumNext() {
     sum = new CRC32C();

@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * The arrays into which one download decrypts. It fills them again once its socket has sent them,
- * since clearing and collecting a new array costs half as much as the cipher. They never pass to
+ * since clearing and collecting a new array costs a fifth as much as the cipher. They never pass to
  * another download. Calls must not overlap, but any thread may run a receipt.
  */
 final class PlaintextArrays {
