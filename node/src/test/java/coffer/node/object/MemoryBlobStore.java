@@ -97,16 +97,16 @@ final class MemoryBlobStore implements BlobStore {
       }
 
       @Override
-      public boolean usesSums() {
-        return true;
-      }
-
-      @Override
       public CompletionStage<Void> append(SharedArray chunk) {
         if (chunk.sum() != ShardSums.Sum.ofCell(chunk.bytes, chunk.length)) {
           throw new IllegalArgumentException("a chunk came with a wrong checksum");
         }
         return BlobWriter.super.append(chunk);
+      }
+
+      @Override
+      public boolean usesSums() {
+        return true;
       }
 
       @Override

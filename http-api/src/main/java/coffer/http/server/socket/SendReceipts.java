@@ -27,16 +27,22 @@ public final class SendReceipts {
     awaited.add(new Awaited(element, receipt));
   }
 
-  /** Removes and returns what must run when this element has been sent. */
+  /**
+   * Returns what must run when this element has been sent. The elements that were announced before
+   * it will not come any more, and are forgotten; so are all if it was not announced.
+   */
   @SuppressWarnings("ReferenceEquality") // Equal bytes may be in another array.
   synchronized Runnable take(ByteString element) {
-    for (var all = awaited.iterator(); all.hasNext(); ) {
-      var next = all.next();
+    for (var next = awaited.poll(); next != null; next = awaited.poll()) {
       if (next.element == element) {
-        all.remove();
         return next.receipt;
       }
     }
     return NONE;
+  }
+
+  /** Forgets all elements, and lets go of their arrays. */
+  synchronized void clear() {
+    awaited.clear();
   }
 }

@@ -79,7 +79,8 @@ final class SocketOutput {
    */
   void stall() {
     unwritten = unwritten.compact();
-    // The receipt would keep that array too.
+    // Receipts would keep such arrays too.
+    window.receipts().clear();
     receipt = SendReceipts.NONE;
     window.holds(heldBytes());
   }

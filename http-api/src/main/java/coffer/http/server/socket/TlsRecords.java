@@ -106,7 +106,7 @@ final class TlsRecords {
 
   private static void takeUpTo(int end, ByteBuffer wire, ByteBuffer record) {
     int count = Math.clamp((long) end - record.position(), 0, wire.remaining());
-    wire.get(record.array(), record.position(), count);
+    wire.get(record.array(), record.arrayOffset() + record.position(), count);
     record.position(record.position() + count);
   }
 

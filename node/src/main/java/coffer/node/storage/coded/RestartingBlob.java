@@ -119,11 +119,6 @@ final class RestartingBlob implements BlobWriter {
   }
 
   @Override
-  public boolean usesSums() {
-    return true;
-  }
-
-  @Override
   public CompletionStage<Void> append(SharedArray chunk) {
     var done = new CompletableFuture<Void>();
     // The caller has just filled the array, so the sum is cheapest now.
@@ -140,6 +135,11 @@ final class RestartingBlob implements BlobWriter {
           }
         });
     return done;
+  }
+
+  @Override
+  public boolean usesSums() {
+    return true;
   }
 
   private void offer(Pending next) {
