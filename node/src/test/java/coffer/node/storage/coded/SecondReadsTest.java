@@ -1,12 +1,13 @@
 package coffer.node.storage.coded;
 
-import static coffer.node.storage.coded.CodedCluster.CHUNK;
-import static coffer.node.storage.coded.CodedCluster.REGION;
-import static coffer.node.storage.coded.CodedCluster.get;
+import static coffer.node.storage.MemoryCluster.REGION;
+import static coffer.node.storage.coded.Transfers.CHUNK;
+import static coffer.node.storage.coded.Transfers.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.storage.MemoryCluster;
 import coffer.node.storage.StoredRange;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -20,15 +21,15 @@ final class SecondReadsTest {
 
   private static final int READS = 2 * BURST;
 
-  private final CodedCluster cluster = new CodedCluster(3, 3, 1).coded("5+4");
-  private final CodedCluster.Node gateway = cluster.node(0);
-  private final String blob = cluster.write(LENGTH);
+  private final MemoryCluster cluster = new MemoryCluster(3, 3, 1).coded("5+4");
+  private final MemoryCluster.Node gateway = cluster.node(0);
+  private final String blob = cluster.transfers.write(LENGTH);
 
   /** Reads from the shard of node 1, which answers at the given time after a second read is due. */
   private void readWithLateAnswer(Duration further) {
     cluster.node(1).hangs = _ -> true;
     var reader = gateway.blobs.open(REGION, blob, LENGTH);
-    var download = cluster.download(reader, new StoredRange(CHUNK, CHUNK + 10));
+    var download = cluster.transfers.download(reader, new StoredRange(CHUNK, CHUNK + 10));
     cluster.pass(ReadTimes.SLOW_MIN);
     cluster.pass(further);
     cluster.node(1).resume();
@@ -42,7 +43,7 @@ final class SecondReadsTest {
     }
     long decodings = gateway.blobs.counts().decodings();
     assertTrue(decodings >= BURST && decodings <= BURST + 4, decodings + " decodings");
-    cluster.assertIdle();
+    cluster.transfers.assertIdle();
   }
 
   @Test
@@ -51,7 +52,7 @@ final class SecondReadsTest {
       readWithLateAnswer(ReadTimes.SLOW_MIN);
     }
     assertEquals(READS, gateway.blobs.counts().decodings());
-    cluster.assertIdle();
+    cluster.transfers.assertIdle();
   }
 
   @Test
