@@ -6,6 +6,7 @@ import coffer.node.peer.Member;
 import coffer.node.peer.placement.Placement;
 import coffer.store.Failure;
 import coffer.store.StoreException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -15,6 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +36,9 @@ final class ReplicatedBlob implements QuorumWriter {
 
   /** Number of chunks that a replica may lag before the blob waits for it. */
   static final int BEHIND_MAX = 4;
+
+  /** The time between two looks at whether the nodes of an unfinished blob answer. */
+  static final Duration LOOK = Duration.ofMillis(250);
 
   private final String blobId;
   private final OptionalInt chunks;
@@ -323,6 +329,44 @@ final class ReplicatedBlob implements QuorumWriter {
     if (enoughWithout(copy)) {
       LOG.debug("blob {}: dropped the slow replica on node {}", blobId, copy.member.nodeId());
       drop(copy);
+    }
+  }
+
+  /**
+   * Looks for nodes that have stopped, until the blob has ended. A node that restarts forgets its
+   * replica, and all nodes may have done so before a slow client sends the next chunk.
+   */
+  void watch(Predicate<Member> reachable) {
+    stragglers.timer().unless(remains, LOOK.toNanos(), () -> look(reachable));
+  }
+
+  private void look(Predicate<Member> reachable) {
+    synchronized (this) {
+      if (failure != null || ending != null) {
+        return;
+      }
+      dropSilent(reachable);
+    }
+    carryOut();
+    watch(reachable);
+  }
+
+  /** A silent node may only be cut off, so its replica stays unless the blob can do without it. */
+  private void dropSilent(Predicate<Member> reachable) {
+    var live = copies.stream().filter(copy -> !copy.dropped).toList();
+    var silent = live.stream().filter(copy -> !reachable.test(copy.member)).toList();
+    var known = Stream.concat(copies.stream().map(Copy::member), spares.stream());
+    if (silent.isEmpty()
+        || silent.size() == live.size()
+        || appended == 0
+        || !unsettled.isEmpty()
+        || !enough(known.filter(reachable).toList())) {
+      return;
+    }
+    LOG.debug("blob {}: dropped the replicas of silent nodes", blobId);
+    silent.forEach(this::drop);
+    if (!enough(copies.stream().filter(copy -> !copy.dropped).map(Copy::member).toList())) {
+      lose(new StoreException(Failure.UNAVAILABLE));
     }
   }
 

@@ -49,6 +49,10 @@ public record Replication(PieceWriters writers, Stragglers stragglers, MinRedund
     }
     // A packed blob cannot end early, and a short piece must never have the id that a row names.
     boolean endsEarly = !writers.restoring() && BlobId.parse(blobId).lane() != BlobId.Lane.PACKED;
-    return new ReplicatedBlob(blobId, chunks, now, opener, stragglers, endsEarly);
+    var blob = new ReplicatedBlob(blobId, chunks, now, opener, stragglers, endsEarly);
+    if (endsEarly && chunks.orElse(0) != 1) {
+      blob.watch(writers::reachable);
+    }
+    return blob;
   }
 }

@@ -91,6 +91,10 @@ public final class Stragglers {
     this.laggingBytesMax = laggingBytesMax;
   }
 
+  Timer timer() {
+    return timer;
+  }
+
   /** Counts memory that only stragglers need; negative when they no longer do. */
   void lagging(long moreBytes) {
     laggingBytes.addAndGet(moreBytes);

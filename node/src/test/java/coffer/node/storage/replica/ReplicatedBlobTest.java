@@ -18,6 +18,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -100,6 +101,34 @@ final class ReplicatedBlobTest {
     var due = alarms.stream().filter(alarm -> alarm.dueNanos <= now).toList();
     alarms.removeAll(due);
     due.stream().filter(alarm -> !alarm.end.isDone()).forEach(alarm -> alarm.otherwise.run());
+  }
+
+  @Test
+  void idleBlobOffersItsRemainsBeforeAllItsNodesHaveRestarted() {
+    var blob = blob(3);
+    var silent = new ArrayList<Member>();
+    blob.watch(node -> !silent.contains(node));
+    append(blob).join();
+    answerAll();
+    for (var node : List.of(NODES.getLast(), NODES.getFirst())) {
+      assertFalse(blob.remains().toCompletableFuture().isDone());
+      silent.add(node);
+      pass(ReplicatedBlob.LOOK);
+      silent.clear();
+    }
+    assertEquals(Future.State.SUCCESS, blob.remains().toCompletableFuture().state());
+  }
+
+  @Test
+  void idleBlobKeepsItsReplicasWhileTooFewNodesAnswerForANewOne() {
+    var blob = blob(2);
+    blob.watch(NODES.getFirst()::equals);
+    append(blob).join();
+    answerAll();
+    pass(ReplicatedBlob.LOOK);
+    assertEquals(Future.State.SUCCESS, append(blob).state());
+    pass(ReplicatedBlob.LOOK);
+    assertFalse(alarms.stream().anyMatch(alarm -> alarm.end.equals(blob.remains())));
   }
 
   @Test
