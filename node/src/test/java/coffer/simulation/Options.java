@@ -36,8 +36,12 @@ record Options(Map<String, String> values) {
     return numbers(values.getOrDefault("seeds", "1"));
   }
 
-  OptionalInt number(String name) {
-    return words(name).mapToInt(Integer::parseInt).findFirst();
+  /** The seeds take turns with the listed numbers. */
+  OptionalInt number(String name, long seed) {
+    return Stream.ofNullable(values.get(name))
+        .map(Options::numbers)
+        .mapToInt(listed -> listed.get(Math.floorMod(seed, listed.size())).intValue())
+        .findFirst();
   }
 
   List<Fault> faults(Optional<PastBug> bug) {

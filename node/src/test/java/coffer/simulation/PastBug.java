@@ -14,13 +14,23 @@ import java.util.Set;
  * it, and names the faults to which a search for it is limited unless others are given.
  */
 enum PastBug {
-  /** A removed node went on serving, and acknowledged writes by its old layout. */
-  REMOVED_NODE_SERVES(
-      List.of(Fault.REMOVAL_AND_RETURN),
+  /** Removed nodes went on serving, so a write was acknowledged that only they had stored. */
+  REMOVED_NODES_LOSE_WRITES(
+      List.of(Fault.NEW_MACHINES),
       returning("peer.Rosters#excludes", false),
       returning("index.call.MemberCallers#isJoin", true),
       skipping("cluster.recover.FenceWatch#ask")),
 
+  /** Two shards that a change of the layout had left on one drive stayed there until a restart. */
+  SIBLINGS_SHARE_A_DRIVE(
+      List.of(Fault.DRAIN, Fault.NEW_CODE, Fault.NEW_DRIVE),
+      skipping("storage.drive.CrowdedDrives#add"),
+      skipping("storage.drive.PendingMoves#addUrgent"),
+      patch("storage.drive.PendingMoves#requestPass", _ -> ignoreRequestForSiblings())),
+
+  /** A node that was restored from a snapshot never got the entries that it had lost. */
+  RESTORED_NODE_STAYS_BEHIND(
+      List.of(Fault.ROLLBACK), skipping("index.log.raft.FollowerProgress#lowerMatch")),
   /** A leader whose disk hung kept its role, and so stopped all writes. */
   FROZEN_LEADER_STAYS(
       List.of(Fault.LEADER_WITHOUT_DISK), skipping("index.log.raft.StalledLeader#check")),
@@ -38,6 +48,9 @@ enum PastBug {
   UPLOAD_MISSES_RESTARTS(
       List.of(Fault.ROLLING_RESTART),
       patch("storage.coded.ShardLanes#dropSilent", PastBug::keepIdleShards)),
+  /** The same was true of copies, which an upload writes once it has lost too many shards. */
+  IDLE_COPIES_MISS_RESTARTS(
+      List.of(Fault.ROLLING_RESTART), skipping("storage.replica.ReplicatedBlob#watch")),
   /** Garbage was kept for as long as leaders changed more often than its grace period lasts. */
   ELECTIONS_KEEP_GARBAGE(
       List.of(Fault.FREQUENT_ELECTIONS),
@@ -74,6 +87,15 @@ enum PastBug {
     return (boolean) arguments[2]
         ? Internals.call(original, arguments[0], arguments[1], false)
         : Hooks.PROCEED;
+  }
+
+  /** The fixes added the requests of these two methods. */
+  private static Object ignoreRequestForSiblings() {
+    var callers = Set.of("removeTwins", "move");
+    boolean forSiblings =
+        StackWalker.getInstance()
+            .walk(frames -> frames.anyMatch(frame -> callers.contains(frame.getMethodName())));
+    return forSiblings ? null : Hooks.PROCEED;
   }
 
   private static Patch patch(String method, Patch.Action action) {

@@ -53,7 +53,9 @@ final class Run {
       long trace) {
     /** The promise that was broken, without the evidence. */
     Optional<String> symptom() {
-      return failure.flatMap(thrown -> thrown.toString().lines().findFirst());
+      return failure
+          .map(thrown -> thrown instanceof Violation ? thrown.getMessage() : thrown.toString())
+          .flatMap(text -> text.lines().findFirst());
     }
   }
 

@@ -3,6 +3,7 @@ package coffer.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.util.stream.Stream;
 import coffer.simulation.fault.Fault;
 import coffer.simulation.jvm.PatchedJvm;
 import coffer.simulation.jvm.Site;
@@ -46,6 +47,12 @@ final class ScenarioTest {
     assertEquals(Set.of(Fault.values()), faults.collect(Collectors.toSet()));
     var sizes = all.stream().mapToInt(one -> one.setup().nodes()).summaryStatistics();
     assertEquals(List.of(3, 30), List.of(sizes.getMin(), sizes.getMax()));
+  }
+
+  @Test
+  void seedsTakeTurnsWithTheListedSizes() {
+    var sizes = Stream.of(3, 4, 5).map(seed -> scenario("nodes=3-5 seeds=" + seed).setup().nodes());
+    assertEquals(List.of(3, 4, 5), sizes.toList());
   }
 
   @Test

@@ -42,13 +42,12 @@ public final class Seeds {
     if (options.bugs().isEmpty()) {
       options
           .seeds()
-          .forEach(seed -> passes(Scenario.of(seed, options, Optional.empty()), Optional.empty()));
+          .forEach(seed -> symptom(Scenario.of(seed, options, Optional.empty()), Optional.empty()));
     }
     for (var bug : options.bugs()) {
-      var finder = options.seeds().stream().filter(seed -> finds(seed, bug)).findFirst();
-      allFound &= finder.isPresent();
-      System.out.println(
-          bug + finder.map(seed -> " was found by seed " + seed).orElse(" was not found"));
+      var finding = options.seeds().stream().flatMap(seed -> find(seed, bug).stream()).findFirst();
+      allFound &= finding.isPresent();
+      System.out.println(bug + finding.orElse(" was not found"));
     }
     coverage.report().forEach(System.out::println);
     var cpu = ProcessHandle.current().info().totalCpuDuration().orElseThrow();
@@ -58,14 +57,16 @@ public final class Seeds {
   }
 
   /** A failure counts only if the same scenario passes without the bug. */
-  private boolean finds(long seed, PastBug bug) {
+  private Optional<String> find(long seed, PastBug bug) {
     var scenario = Scenario.of(seed, options, Optional.of(bug));
-    return !passes(scenario, Optional.of(bug)) && passes(scenario, Optional.empty());
+    return symptom(scenario, Optional.of(bug))
+        .filter(_ -> symptom(scenario, Optional.empty()).isEmpty())
+        .map(symptom -> " was found by seed " + seed + ": " + symptom);
   }
 
-  private boolean passes(Scenario scenario, Optional<PastBug> bug) {
+  /** Runs a scenario, and returns the promise that it breaks. */
+  private Optional<String> symptom(Scenario scenario, Optional<PastBug> bug) {
     var result = Run.of(scenario, Simulation.patches(bug.stream().toList(), coverage), coverage);
-
     faults += result.faults().size();
     System.out.printf(
         "seed %d %s: %d nodes, %d faults, %d requests, %d simulated seconds, trace %016x%n",
@@ -80,7 +81,7 @@ public final class Seeds {
       failures++;
       explain(scenario, result, bug);
     }
-    return result.failure().isEmpty();
+    return result.symptom();
   }
 
   private void explain(Scenario scenario, Run.Result first, Optional<PastBug> bug) {

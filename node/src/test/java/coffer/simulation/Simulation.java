@@ -1,6 +1,7 @@
 package coffer.simulation;
 
 import ch.qos.logback.core.status.NopStatusListener;
+import coffer.node.backup.SimulatedBackupSocket;
 import coffer.node.peer.SimulatedPeerPort;
 import coffer.simulation.check.Coverage;
 import coffer.simulation.check.RareBranch;
@@ -28,6 +29,7 @@ final class Simulation {
           RandomPatches.class,
           DiskPatches.class,
           SimulatedPeerPort.class,
+          SimulatedBackupSocket.class,
           RatisPatches.class,
           ZonePatches.class,
           NodePatches.class);
@@ -71,6 +73,9 @@ final class Simulation {
               "-XX:Tier4InvocationThreshold=15000",
               "-XX:Tier4MinInvocationThreshold=2000",
               "-XX:Tier4CompileThreshold=40000",
+              // Ciphers get the processor's instructions only once their callers are optimized.
+              "-XX:CompileCommand=quiet",
+              "-XX:CompileCommand=CompileThresholdScaling,com.sun.crypto.provider.*::*,0.02",
               "-XX:MaxInlineLevel=6",
               "-XX:FreqInlineSize=100"));
     }

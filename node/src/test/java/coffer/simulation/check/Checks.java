@@ -36,7 +36,7 @@ public record Checks(SimulatedCluster cluster, Clients clients, Coverage coverag
     Time.require("every request gets an answer", RECOVERY_MAX, clients::inProgress);
     requireHealth();
     clients.requireServedWithout(List.of());
-    clients.requireLinearizable();
+    clients.requireConsistentHistories();
     requireHealth();
     requireTrueTolerance();
   }
@@ -116,7 +116,9 @@ public record Checks(SimulatedCluster cluster, Clients clients, Coverage coverag
   public void requireRest() {
     clients.abortUploads();
     Time.require(
-        "every piece is in its place, and all other space is freed", RECOVERY_MAX, this::disorder);
+        "every piece is in its place, and all other space is freed",
+        RECOVERY_MAX.plus(cluster.garbageHold()),
+        this::disorder);
     Time.require(
         "background work stops",
         RECOVERY_MAX,

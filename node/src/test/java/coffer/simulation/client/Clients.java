@@ -1,6 +1,7 @@
 package coffer.simulation.client;
 
-import coffer.kms.stage.Reason;
+import static coffer.simulation.client.Requests.AVAILABLE_WITHIN;
+
 import coffer.node.peer.placement.Scope;
 import coffer.simulation.cluster.SimulatedCluster;
 import coffer.simulation.cluster.SimulatedNode;
@@ -9,44 +10,46 @@ import coffer.simulation.cluster.Violation;
 import coffer.simulation.scheduler.Scheduler;
 import coffer.simulation.scheduler.SimulatedProcess;
 import coffer.simulation.standin.ClientPort;
+import coffer.store.Failure;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketConfiguration;
 import coffer.store.bucket.BucketKind;
-import coffer.store.object.Uploads;
+import coffer.store.object.ObjectInfo;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.random.RandomGenerator;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Writes, reads, deletes and re-encrypts objects through random nodes, and records the answers. */
 public final class Clients {
-  private static final Logger LOG = LoggerFactory.getLogger(Clients.class);
+  /** The general purpose bucket without versioning. Its keys begin with {@code key}. */
+  public static final String BUCKET = "objects";
+
   private static final int KEYS = 24;
 
   /** Half of all requests go to so many keys, so that they race. The others keep data for long. */
   private static final int HOT_KEYS = 3;
 
   private static final int LARGE_BYTES = 9 << 20;
-  private static final Duration AVAILABLE_WITHIN = Duration.ofMinutes(1);
 
   private final SimulatedCluster cluster;
   private final RandomGenerator random;
   private final List<Bucket> buckets = new ArrayList<>();
   private final List<Key> keys = new ArrayList<>();
   private final Map<Key, Register> histories = new LinkedHashMap<>();
-  private final List<String> inProgress = new ArrayList<>();
+  private final Map<Key, Stored> lastWritten = new HashMap<>();
+  private final Requests requests = new Requests();
+  private Optional<VersionClient> versions = Optional.empty();
   private int values;
-  private int acknowledged;
   private boolean paused;
+
+  private record Stored(int value, String etag) {}
 
   public Clients(SimulatedCluster cluster, RandomGenerator random) {
     this.cluster = cluster;
@@ -55,11 +58,14 @@ public final class Clients {
 
   /** Creates the buckets and objects, and then sends requests in the background. */
   public void start() {
-    createBucket("objects", BucketKind.GENERAL_PURPOSE, Optional.empty());
+    buckets.add(createBucket(BUCKET, BucketKind.GENERAL_PURPOSE, Optional.empty()));
     if (cluster.setup().zones() == 1) {
       var zone = cluster.any().zone();
-      createBucket("objects--" + zone + "--x-s3", BucketKind.DIRECTORY, Optional.of(zone));
+      var name = "objects--" + zone + "--x-s3";
+      buckets.add(createBucket(name, BucketKind.DIRECTORY, Optional.of(zone)));
     }
+    createBucket(VersionClient.BUCKET, BucketKind.GENERAL_PURPOSE, Optional.empty());
+    versions = Optional.of(new VersionClient(cluster, requests, random));
     for (int number = 0; number < KEYS; number++) {
       var key = new Key(buckets.get(number % buckets.size()), "key" + number);
       keys.add(key);
@@ -77,7 +83,7 @@ public final class Clients {
             });
   }
 
-  private void createBucket(String name, BucketKind kind, Optional<String> zone) {
+  private Bucket createBucket(String name, BucketKind kind, Optional<String> zone) {
     var id = "%032x".formatted(buckets.size() + 1);
     var bucket =
         new Bucket(
@@ -85,7 +91,7 @@ public final class Clients {
             kind,
             id,
             Key.ACCOUNT,
-            "us-east-1",
+            Key.REGION,
             zone,
             zone.map(_ -> "AvailabilityZone"),
             Scheduler.EPOCH,
@@ -95,7 +101,7 @@ public final class Clients {
         "a bucket can be created",
         AVAILABLE_WITHIN,
         () -> cluster.any().ask(node -> Key.await(Key.stores(node).buckets().create(bucket))));
-    buckets.add(bucket);
+    return bucket;
   }
 
   /** Begins a random request, unless the clients are paused. */
@@ -103,20 +109,25 @@ public final class Clients {
     if (paused) {
       return;
     }
+    if (random.nextInt(3) == 0) {
+      versions.ifPresent(client -> client.sendAny(through));
+      return;
+    }
     var key = keys.get(random.nextInt(random.nextBoolean() ? HOT_KEYS : KEYS));
     var content = Content.random(++values, random);
     switch (random.nextInt(12)) {
-      case 0, 1, 2, 3 -> write(through, key, content.value(), node -> key.put(node, content));
+      case 0, 1, 2 -> write(through, key, content.value(), node -> key.put(node, content));
+      case 3, 7 -> writeIfUnchanged(through, key, content);
       case 4 -> write(through, key, content.value(), node -> key.putAsPart(node, content));
       case 5 -> write(through, key, Register.ABSENT, key::delete);
-      case 6 -> send(through, "re-encrypt " + key, key::reencrypt);
+      case 6 -> requests.send(through, "re-encrypt " + key, key::reencrypt);
       default -> read(through, key);
     }
   }
 
   /** Begins an upload of several stripes, whose client sends a further chunk after each pause. */
   public CompletableFuture<?> upload(SimulatedNode through, List<CompletableFuture<Void>> pauses) {
-    var key = keys.get(random.nextInt(HOT_KEYS));
+    var key = keys.get(random.nextInt(KEYS));
     var content = new Content(++values, LARGE_BYTES, true, pauses);
     return write(through, key, content.value(), node -> key.put(node, content));
   }
@@ -125,7 +136,7 @@ public final class Clients {
   public CompletableFuture<?> downloadWhileDeleted(SimulatedNode through, Duration pause) {
     var key = new Key(buckets.getFirst(), "download");
     var content = new Content(++values, 3 * LARGE_BYTES, true, List.of());
-    return send(
+    return requests.send(
         through,
         "download " + key,
         node -> {
@@ -139,45 +150,72 @@ public final class Clients {
         });
   }
 
+  /** Replaces the object only if it is the one whose write was acknowledged last. */
+  private void writeIfUnchanged(SimulatedNode through, Key key, Content content) {
+    var last = Optional.ofNullable(lastWritten.get(key));
+    int expected = last.map(Stored::value).orElse(Register.ABSENT);
+    write(
+        through,
+        key,
+        content.value(),
+        expected,
+        node -> key.putIf(node, content, last.map(Stored::etag)));
+  }
+
   private CompletableFuture<?> write(
       SimulatedNode through, Key key, int value, ClientPort.Request<?> request) {
+    return write(through, key, value, Register.ANY, request);
+  }
+
+  private CompletableFuture<?> write(
+      SimulatedNode through, Key key, int value, int expected, ClientPort.Request<?> request) {
     long begun = Scheduler.current().nanos();
-    return send(through, "write " + value + " to " + key, node -> request.serve(node) != null)
+    return requests
+        .send(
+            through,
+            "write " + value + " to " + key + (expected == Register.ANY ? "" : " if " + expected),
+            node -> request.serve(node) instanceof ObjectInfo stored ? stored.etag() : "")
         .whenComplete(
-            (_, failure) -> {
-              long ended = failure == null ? Scheduler.current().nanos() : Register.NEVER;
-              histories.get(key).add(new Register.Operation(true, value, begun, ended));
+            (etag, failure) -> {
+              if (failure == null) {
+                lastWritten.compute(key, (_, _) -> etag.isEmpty() ? null : new Stored(value, etag));
+              }
+              boolean refused =
+                  Requests.isRefusal(failure, Failure.CONDITION_FAILED, Failure.NO_SUCH_KEY);
+              var kind = refused ? Register.Kind.REFUSAL : Register.Kind.WRITE;
+              long ended =
+                  failure == null || refused ? Scheduler.current().nanos() : Register.NEVER;
+              histories.get(key).add(new Register.Operation(kind, value, expected, begun, ended));
             });
   }
 
   private CompletableFuture<?> read(SimulatedNode through, Key key) {
     long begun = Scheduler.current().nanos();
-    return send(through, "read " + key, key::read)
-        .thenAccept(
-            value ->
-                histories
-                    .get(key)
-                    .add(new Register.Operation(false, value, begun, Scheduler.current().nanos())));
+    return requests
+        .send(through, "read " + key, key::read)
+        .thenAccept(value -> noteRead(key, value, begun, Scheduler.current().nanos()));
   }
 
-  private <T> CompletableFuture<T> send(
-      SimulatedNode through, String what, ClientPort.Request<T> request) {
-    var description = what + " through " + through + " at " + Time.now().toMillis() / 1e3;
-    inProgress.add(description);
-    return through
-        .send(request)
-        .handle(
-            (answer, failure) -> {
-              inProgress.remove(description);
-              Scheduler.current().record(Objects.hashCode(answer));
-              if (failure != null) {
-                LOG.debug("{}: failed", description, failure);
-                throw new CompletionException(description + ": " + Reason.of(failure), failure);
-              }
-              LOG.debug("{}: {}", description, answer);
-              acknowledged++;
-              return answer;
-            });
+  private void noteRead(Key key, int value, long begunNanos, long endedNanos) {
+    histories.get(key).add(Register.Operation.read(value, begunNanos, endedNanos));
+  }
+
+  /**
+   * Reads and deletes the objects of a copy of {@link #BUCKET}. Each counts as a read of the
+   * original during the time in which the copy was made.
+   */
+  public void readCopy(String bucket, long begunNanos, long endedNanos, Duration limit) {
+    var goal = "a restored object can be read and deleted";
+    var copies =
+        Time.retry(goal, limit, () -> cluster.any().ask(node -> Key.findBucket(node, bucket)));
+    for (var key : keys) {
+      if (key.bucket().name().equals(BUCKET)) {
+        var copy = new Key(copies, key.name());
+        int value = Time.retry(goal, limit, () -> cluster.any().ask(copy::read));
+        noteRead(key, value, begunNanos, endedNanos);
+        Time.retry(goal, limit, () -> cluster.any().ask(copy::delete));
+      }
+    }
   }
 
   public void setPaused(boolean paused) {
@@ -186,12 +224,12 @@ public final class Clients {
 
   /** The requests that have no answer yet. */
   public List<String> inProgress() {
-    return List.copyOf(inProgress);
+    return requests.inProgress();
   }
 
   /** The number of requests that have succeeded. */
   public int acknowledged() {
-    return acknowledged;
+    return requests.acknowledged();
   }
 
   /** Fails the run unless every object can be read soon, and every bucket takes a write. */
@@ -217,7 +255,8 @@ public final class Clients {
   }
 
   /** Call this while no request is in progress. */
-  public void requireLinearizable() {
+  public void requireConsistentHistories() {
+    versions.ifPresent(VersionClient::requireExplained);
     histories.forEach(
         (key, history) ->
             Violation.unlessEmpty(
@@ -232,22 +271,28 @@ public final class Clients {
     return through.ask(
         node -> {
           var blobs = new TreeMap<String, Scope>();
-          keys.forEach(key -> key.blobs(node).forEach(id -> blobs.put(id, Scope.of(key.bucket()))));
+          for (var key : allVersions(node)) {
+            key.blobs(node).forEach(id -> blobs.put(id, Scope.of(key.bucket())));
+          }
           return blobs;
         });
+  }
+
+  private List<Key> allVersions(SimulatedProcess node) {
+    var all = new ArrayList<>(keys);
+    all.removeIf(key -> key.bucket().kind() == BucketKind.GENERAL_PURPOSE);
+    for (var bucket : Key.generalPurposeBuckets(node)) {
+      for (var version : Key.listVersions(node, bucket)) {
+        version.object().ifPresent(one -> all.add(new Key(bucket, one.key(), one.versionId())));
+      }
+    }
+    return all;
   }
 
   /** Aborts the multipart uploads that faults have interrupted. */
   public void abortUploads() {
     for (var bucket : buckets) {
-      ClientPort.Request<?> abortAll =
-          node -> {
-            var uploads = Key.stores(node).uploads();
-            var open = Key.await(uploads.list(new Uploads.ListQuery(bucket, "", "", "", "", 1000)));
-            open.uploads()
-                .forEach(one -> Key.await(uploads.abort(bucket, one.key(), one.uploadId())));
-            return open;
-          };
+      ClientPort.Request<?> abortAll = node -> Key.abortUploads(node, bucket);
       Time.retry("uploads can be aborted", AVAILABLE_WITHIN, () -> cluster.any().ask(abortAll));
     }
   }

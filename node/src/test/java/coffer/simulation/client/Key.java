@@ -3,9 +3,11 @@ package coffer.simulation.client;
 import coffer.http.Gateway;
 import coffer.node.index.IndexNode;
 import coffer.node.index.record.Extent;
+import coffer.node.index.record.ObjectRecord;
 import coffer.policy.Principal;
 import coffer.simulation.scheduler.SimulatedProcess;
 import coffer.store.bucket.Bucket;
+import coffer.store.bucket.BucketKind;
 import coffer.store.encryption.ObjectEncryption;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.Objects;
@@ -26,12 +28,24 @@ import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.util.ByteString;
 
-/** The name of an object, and the requests about it. They run in a node's process, and block. */
-record Key(Bucket bucket, String name) {
+/**
+ * The name of an object, and the requests about it. They run in a node's process, and block.
+ *
+ * @param versionId the version that reads and deletions address; empty for the latest
+ */
+record Key(Bucket bucket, String name, Optional<String> versionId) {
   static final String ACCOUNT = "000000000000";
+  static final String REGION = "us-east-1";
+
+  /** More than any bucket of a run has. */
+  private static final int LISTED_MAX = 1000;
 
   private static final Requester ROOT = Requester.of(Principal.root(ACCOUNT));
   private static final ObjectEncryption ENCRYPTION = ObjectEncryption.SSE_S3;
+
+  Key(Bucket bucket, String name) {
+    this(bucket, name, Optional.empty());
+  }
 
   static Gateway.Dependencies stores(SimulatedProcess node) {
     return node.get(Gateway.Dependencies.class);
@@ -41,17 +55,51 @@ record Key(Bucket bucket, String name) {
     return stage.toCompletableFuture().join();
   }
 
+  static Bucket findBucket(SimulatedProcess node, String name) {
+    return await(stores(node).buckets().find(name)).orElseThrow();
+  }
+
+  static List<Bucket> generalPurposeBuckets(SimulatedProcess node) {
+    return await(stores(node).buckets().list(BucketKind.GENERAL_PURPOSE, ACCOUNT, "", LISTED_MAX));
+  }
+
+  static List<Objects.ListedVersion> listVersions(SimulatedProcess node, Bucket bucket) {
+    var query = new Objects.VersionQuery(bucket, "", "", "", Optional.empty(), LISTED_MAX);
+    return await(stores(node).objects().listVersions(query)).versions();
+  }
+
+  /** Aborts the multipart uploads that faults have interrupted, and returns their number. */
+  static int abortUploads(SimulatedProcess node, Bucket bucket) {
+    var uploads = stores(node).uploads();
+    var open = await(uploads.list(new Uploads.ListQuery(bucket, "", "", "", "", LISTED_MAX)));
+    open.uploads().forEach(one -> await(uploads.abort(bucket, one.key(), one.uploadId())));
+    return open.uploads().size();
+  }
+
   ObjectInfo put(SimulatedProcess node, Content content) {
+    return put(node, content, WriteCondition.NONE);
+  }
+
+  /**
+   * @param etag that of the object to replace; empty if there must be none
+   */
+  ObjectInfo putIf(SimulatedProcess node, Content content, Optional<String> etag) {
+    var condition =
+        new WriteCondition(
+            etag,
+            etag.isEmpty(),
+            OptionalLong.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
+    return put(node, content, condition);
+  }
+
+  private ObjectInfo put(SimulatedProcess node, Content content, WriteCondition condition) {
     var put =
         new Objects.Put(
-            bucket,
-            name,
-            Map.of(),
-            ENCRYPTION,
-            Objects.EtagRule.OPAQUE,
-            WriteCondition.NONE,
-            content,
-            ROOT);
+            bucket, name, Map.of(), ENCRYPTION, Objects.EtagRule.OPAQUE, condition, content, ROOT);
     return await(stores(node).objects().put(put));
   }
 
@@ -84,8 +132,7 @@ record Key(Bucket bucket, String name) {
   }
 
   Objects.Deletion delete(SimulatedProcess node) {
-    return await(
-        stores(node).objects().delete(bucket, name, Optional.empty(), WriteCondition.NONE));
+    return await(stores(node).objects().delete(bucket, name, versionId, WriteCondition.NONE));
   }
 
   boolean reencrypt(SimulatedProcess node) {
@@ -99,9 +146,13 @@ record Key(Bucket bucket, String name) {
   }
 
   int read(SimulatedProcess node, Runnable afterFirstBytes) {
-    var found = await(stores(node).objects().find(bucket, name, Optional.empty()));
+    return download(node, afterFirstBytes).map(Content::valueOf).orElse(Register.ABSENT);
+  }
+
+  Optional<byte[]> download(SimulatedProcess node, Runnable afterFirstBytes) {
+    var found = await(stores(node).objects().find(bucket, name, versionId));
     if (found.isEmpty()) {
-      return Register.ABSENT;
+      return Optional.empty();
     }
     ActorSystem<?> system = node.get(ActorSystem.class);
     var bytes = await(found.get().read(0, found.get().info().size(), ROOT)).bytes();
@@ -115,12 +166,16 @@ record Key(Bucket bucket, String name) {
       }
       received.writeBytes(part.get().toArray());
     }
-    return Content.valueOf(received.toByteArray());
+    return Optional.of(received.toByteArray());
+  }
+
+  Optional<ObjectRecord> row(SimulatedProcess node) {
+    return await(node.get(IndexNode.class).index().find(bucket, name, versionId));
   }
 
   /** The ids of the blobs that its row names. */
   Stream<String> blobs(SimulatedProcess node) {
-    return await(node.get(IndexNode.class).index().find(bucket, name, Optional.empty())).stream()
+    return row(node).stream()
         .flatMap(object -> object.extents().stream())
         .flatMap(
             extent ->

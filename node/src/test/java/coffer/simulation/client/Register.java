@@ -20,18 +20,47 @@ final class Register {
   /** The end of a write that failed. It may take effect at any later time, or never. */
   static final long NEVER = Long.MAX_VALUE;
 
+  /** The condition of a write that has none. */
+  static final int ANY = -1;
+
+  /** Stands for the values of all failed writes that nobody has read. */
+  private static final int UNREAD = -2;
+
   private final List<Operation> operations = new ArrayList<>();
 
-  record Operation(boolean writes, int value, long begunNanos, long endedNanos) {
+  enum Kind {
+    READ,
+    WRITE,
+    /** A conditional write that was refused, because the key did not have the expected value. */
+    REFUSAL
+  }
+
+  /**
+   * @param expected the value that a conditional write requires, or {@link #ANY}
+   */
+  record Operation(Kind kind, int value, int expected, long begunNanos, long endedNanos) {
+    static Operation read(int value, long begunNanos, long endedNanos) {
+      return new Operation(Kind.READ, value, ANY, begunNanos, endedNanos);
+    }
+
+    private boolean isPossibleAt(int present) {
+      return switch (kind) {
+        case READ -> value == present;
+        case WRITE -> expected == ANY || expected == present;
+        case REFUSAL -> expected != present;
+      };
+    }
+
     @Override
     public String toString() {
       var end = endedNanos == NEVER ? "failed" : "to %.3f s".formatted(endedNanos / 1e9);
-      return "%s %s from %.3f s, %s"
-          .formatted(
-              writes ? "write" : "read",
-              value == ABSENT ? "nothing" : value,
-              begunNanos / 1e9,
-              end);
+      var condition = expected == ANY ? "" : " if " + text(expected);
+      return "%s %s%s from %.3f s, %s"
+          .formatted(kind, text(value), condition, begunNanos / 1e9, end);
+    }
+
+    private static String text(int value) {
+      return value == ABSENT ? "nothing" : String.valueOf(value);
     }
   }
 
@@ -47,14 +76,11 @@ final class Register {
   List<Operation> counterexample() {
     var read =
         operations.stream()
-            .filter(one -> !one.writes())
+            .filter(one -> one.kind() == Kind.READ)
             .map(Operation::value)
             .collect(Collectors.toSet());
     var relevant =
-        operations.stream()
-            .filter(one -> one.endedNanos() != NEVER || read.contains(one.value()))
-            .sorted(Comparator.comparingLong(Operation::begunNanos))
-            .toList();
+        operations.stream().sorted(Comparator.comparingLong(Operation::begunNanos)).toList();
     var seen = new HashSet<State>();
     var open = new ArrayDeque<>(List.of(new State(new BitSet(), ABSENT)));
     int furthest = 0;
@@ -67,15 +93,28 @@ final class Register {
       if (deadline == NEVER) {
         return List.of();
       }
-      // Failed deletions that have begun are interchangeable, so only the first is tried.
-      var failedValues = new HashSet<Integer>();
+      // A write that nobody has read matters only if it explains a refusal.
+      boolean mustChange =
+          IntStream.of(pending)
+              .mapToObj(relevant::get)
+              .anyMatch(
+                  one ->
+                      one.kind() == Kind.REFUSAL
+                          && one.begunNanos() <= deadline
+                          && one.expected() == state.value());
+      // Failed writes with the same effect are interchangeable, so only the first is tried.
+      var failedWrites = new HashSet<List<Integer>>();
       for (int at : pending) {
         var next = relevant.get(at);
         furthest = next.endedNanos() == deadline ? Math.max(furthest, at) : furthest;
+        boolean failed = next.endedNanos() == NEVER;
+        boolean unread = failed && next.value() != ABSENT && !read.contains(next.value());
+        int value = next.kind() != Kind.WRITE ? state.value() : unread ? UNREAD : next.value();
         if (next.begunNanos() <= deadline
-            && (next.writes() || next.value() == state.value())
-            && (next.endedNanos() != NEVER || failedValues.add(next.value()))) {
-          var after = new State((BitSet) state.done().clone(), next.value());
+            && next.isPossibleAt(state.value())
+            && (!unread || mustChange)
+            && (!failed || failedWrites.add(List.of(next.expected(), value)))) {
+          var after = new State((BitSet) state.done().clone(), value);
           after.done().set(at);
           if (seen.add(after)) {
             open.push(after);

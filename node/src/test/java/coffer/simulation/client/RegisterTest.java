@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.simulation.client.Register.Kind;
 import coffer.simulation.client.Register.Operation;
 import coffer.simulation.cluster.Violation;
 import java.util.Arrays;
@@ -15,11 +16,19 @@ import org.junit.jupiter.api.Test;
 
 final class RegisterTest {
   private static Operation write(int value, long begun, long ended) {
-    return new Operation(true, value, begun, ended);
+    return new Operation(Kind.WRITE, value, Register.ANY, begun, ended);
+  }
+
+  private static Operation writeIf(int expected, int value, long begun, long ended) {
+    return new Operation(Kind.WRITE, value, expected, begun, ended);
+  }
+
+  private static Operation refusal(int expected, long begun) {
+    return new Operation(Kind.REFUSAL, 99, expected, begun, begun + 1);
   }
 
   private static Operation read(int value, long begun) {
-    return new Operation(false, value, begun, begun + 1);
+    return Operation.read(value, begun, begun + 1);
   }
 
   private static boolean isLinearizable(Operation... history) {
@@ -49,6 +58,20 @@ final class RegisterTest {
     assertTrue(isLinearizable(failed, write(1, 1, 2), read(ABSENT, 3)));
     assertFalse(
         isLinearizable(failed, write(1, 1, 2), read(ABSENT, 3), write(2, 5, 6), read(ABSENT, 7)));
+  }
+
+  @Test
+  void onlyOneConditionalWriteWins() {
+    assertTrue(isLinearizable(writeIf(ABSENT, 1, 0, 5), refusal(ABSENT, 1), writeIf(1, 2, 6, 7)));
+    assertFalse(isLinearizable(writeIf(ABSENT, 1, 0, 5), writeIf(ABSENT, 2, 0, 5)));
+  }
+
+  @Test
+  void refusalNeedsAnotherValueAndLeavesNothing() {
+    assertFalse(isLinearizable(write(1, 0, 1), refusal(1, 2)));
+    assertTrue(isLinearizable(write(2, 0, NEVER), write(1, 0, 1), refusal(1, 2)));
+    assertFalse(isLinearizable(write(2, 0, NEVER), write(1, 0, 1), refusal(1, 2), read(1, 4)));
+    assertFalse(isLinearizable(write(1, 0, 1), refusal(ABSENT, 2), read(99, 4)));
   }
 
   @Test

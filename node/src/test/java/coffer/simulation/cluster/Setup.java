@@ -17,6 +17,8 @@ public record Setup(
     int latencyMillis,
     int outAfterSeconds,
     int graceSeconds,
+    int garbageIntervalSeconds,
+    int quarantineSeconds,
     int logEntries) {
 
   /** Chooses mostly small clusters, which cost less and have less to spare. */
@@ -36,6 +38,8 @@ public record Setup(
         1 << random.nextInt(5),
         random.nextInt(10, 40),
         random.nextInt(20, 35),
+        random.nextInt(2, 10),
+        random.nextInt(60, 90),
         random.nextBoolean() ? 20_000 : 16 << random.nextInt(4));
   }
 
@@ -43,8 +47,8 @@ public record Setup(
   String configuration() {
     return """
     repair.out-after = %ds
-    lifecycle { garbage-interval = 5s, garbage-grace = %ds, quarantine = 60s }
+    lifecycle { garbage-interval = %ds, garbage-grace = %ds, quarantine = %ds }
     """
-        .formatted(outAfterSeconds, graceSeconds);
+        .formatted(outAfterSeconds, garbageIntervalSeconds, graceSeconds, quarantineSeconds);
   }
 }

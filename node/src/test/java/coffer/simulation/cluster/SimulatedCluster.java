@@ -1,5 +1,6 @@
 package coffer.simulation.cluster;
 
+import coffer.node.backup.service.GarbageHold;
 import coffer.node.index.IndexNode;
 import coffer.node.start.ClusterFolder;
 import coffer.simulation.machine.Host;
@@ -22,6 +23,7 @@ public final class SimulatedCluster {
   private final List<SimulatedNode> nodes = new ArrayList<>();
   private List<String> invitation = List.of();
   private int hostsCreated;
+  private Duration garbageHold = Duration.ZERO;
 
   public SimulatedCluster(Setup setup) {
     this.setup = setup;
@@ -43,7 +45,10 @@ public final class SimulatedCluster {
 
   /** Starts a node on a new host, and does not wait for it to join. */
   public SimulatedNode add(RandomGenerator random) throws IOException {
-    var zone = "zone1-az" + (1 + hostsCreated % setup.zones());
+    return add(random, "zone1-az" + (1 + hostsCreated % setup.zones()));
+  }
+
+  public SimulatedNode add(RandomGenerator random, String zone) throws IOException {
     var host = new Host(++hostsCreated, network);
     int drives = random.nextInt(setup.drivesMin(), setup.drivesMax() + 1);
     for (int drive = 0; drive < drives; drive++) {
@@ -70,6 +75,16 @@ public final class SimulatedCluster {
   /** Notes that the node has been decommissioned. */
   public void forget(SimulatedNode node) {
     nodes.remove(node);
+  }
+
+  /** Notes that a backup has begun, whose hold on garbage outlasts it if it is interrupted. */
+  public void noteBackup() {
+    garbageHold = GarbageHold.LASTS;
+  }
+
+  /** For how much longer than usual the cluster may keep garbage. */
+  public Duration garbageHold() {
+    return garbageHold;
   }
 
   /** A random node, and one that serves if there is one. */

@@ -18,6 +18,7 @@ import coffer.simulation.scheduler.Scheduler;
 import coffer.simulation.scheduler.SimulatedProcess;
 import coffer.simulation.standin.ClientPort;
 import coffer.simulation.standin.RatisPatches;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.file.Files;
@@ -38,6 +39,12 @@ public final class SimulatedNode {
   /** The first of the three ports between nodes. */
   public static final int PORT = 7350;
 
+  public static final String ROOT_KEY_ID = "AKIASIMULATEDROOTKEY";
+  public static final String ROOT_SECRET = "the-secret-of-simulated-clusters";
+
+  private static final Map<String, String> ENVIRONMENT =
+      Map.of(
+          "COFFER_ROOT_ACCESS_KEY_ID", ROOT_KEY_ID, "COFFER_ROOT_SECRET_ACCESS_KEY", ROOT_SECRET);
   private static final Logger LOG = LoggerFactory.getLogger(SimulatedNode.class);
   private static final Duration RESTART_PAUSE = Duration.ofSeconds(5);
   private static final Duration STOP_MAX = Duration.ofSeconds(90);
@@ -48,7 +55,7 @@ public final class SimulatedNode {
   private final String zone;
   private final Setup setup;
   private final Supplier<List<String>> joinOptions;
-  private final List<Device> configured;
+  private List<Device> configured;
   private boolean enabled;
   private String id = "";
   private String lastRefusal = "";
@@ -63,7 +70,7 @@ public final class SimulatedNode {
     Files.writeString(host.folder().resolve("coffer.conf"), setup.configuration());
   }
 
-  NodeConfiguration configuration() {
+  public NodeConfiguration configuration() {
     var options = new ArrayList<>(id.isEmpty() ? joinOptions.get() : List.of());
     options.addAll(List.of("--zone", zone, "--cluster-host", host.address()));
     options.addAll(List.of("--config", host.folder().resolve("coffer.conf").toString()));
@@ -71,13 +78,20 @@ public final class SimulatedNode {
       options.add(device == configured.getFirst() ? "--data" : "--drive");
       options.add(device.folder().toString());
     }
-    return NodeConfiguration.of(NodeOptions.parsePlain(options).orElseThrow(), Map.of());
+    return NodeConfiguration.of(NodeOptions.parsePlain(options).orElseThrow(), ENVIRONMENT);
   }
 
   /** Starts the node unless it runs, and does not wait for it. */
   public void start() {
     enabled = true;
     startIfEnabled();
+  }
+
+  /** Starts a node whose data folder has lost its identity, with all drives of its host. */
+  public void startAsNewNode() {
+    id = "";
+    configured = host.devices();
+    start();
   }
 
   private void startIfEnabled() {
@@ -162,6 +176,32 @@ public final class SimulatedNode {
   /** Waits for the answer. Any failure is a {@link CompletionException}. */
   public <T> T ask(ClientPort.Request<T> request) {
     return send(request).orTimeout(ANSWER_MAX.toSeconds(), TimeUnit.SECONDS).join();
+  }
+
+  /**
+   * Runs an operator's command, and waits for it. It shares the node's process, so it outlasts a
+   * restart by the node itself, and dies in a crash. Fails as {@link #ask} does.
+   */
+  public <T> T run(ClientPort.Request<T> command) {
+    var result = new CompletableFuture<T>();
+    Runnable crashed = () -> result.completeExceptionally(new EOFException(this + " is down"));
+    host.process()
+        .ifPresentOrElse(
+            process -> {
+              process.onDeath(crashed::run);
+              process.spawn(() -> execute(command, result));
+            },
+            crashed);
+    return result.join();
+  }
+
+  private static <T> void execute(ClientPort.Request<T> command, CompletableFuture<T> result) {
+    try {
+      result.complete(command.serve(SimulatedProcess.current()));
+    } catch (Exception failed) {
+      LOG.info("the command has failed", failed);
+      result.completeExceptionally(failed);
+    }
   }
 
   /** Calls the admin API, and returns the values of its answer. Fails as {@link #ask} does. */

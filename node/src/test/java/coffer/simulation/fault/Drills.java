@@ -93,13 +93,14 @@ final class Drills {
     }
   }
 
-  /** Restarts other nodes one by one between the chunks of an upload, which must succeed. */
+  /** Restarts other nodes one by one during two uploads. One is slow, the other is idle. */
   static void restartDuringUpload(Injection fault) {
     var gateway = fault.victim();
     var others =
         fault.cluster.nodes().stream().filter(one -> one != gateway).limit(RESTARTS_MAX).toList();
     var restarted = others.stream().map(_ -> new CompletableFuture<Void>()).toList();
     var upload = fault.clients.upload(gateway, restarted);
+    var idle = fault.clients.upload(gateway, List.of(restarted.getLast()));
     fault.begin(others);
     for (var node : others) {
       Time.sleep(TERM);
@@ -110,6 +111,7 @@ final class Drills {
       restarted.get(others.indexOf(node)).complete(null);
     }
     Time.retry("an upload outlasts a rolling restart", Duration.ZERO, upload::join);
+    Time.retry("an idle upload outlasts a rolling restart", Duration.ZERO, idle::join);
   }
 
   static void deleteDuringDownload(Injection fault) {
@@ -143,7 +145,7 @@ final class Drills {
     Scheduler.current().suspend(Duration.ofHours(1));
     Time.require(
         "garbage-grace ends under frequent elections",
-        TIMER_SLACK.plusSeconds(2L * cluster.setup().graceSeconds()),
+        TIMER_SLACK.plusSeconds(2L * cluster.setup().graceSeconds()).plus(cluster.garbageHold()),
         () -> garbage(cluster).stream().filter(garbage::contains).toList());
     var absent = fault.victim();
     // The last node of a zone is never put out.

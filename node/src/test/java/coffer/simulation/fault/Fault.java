@@ -1,5 +1,6 @@
 package coffer.simulation.fault;
 
+import coffer.simulation.client.BatchJob;
 import coffer.simulation.machine.Device.Mode;
 import java.io.IOException;
 
@@ -34,8 +35,13 @@ public enum Fault {
   NEW_DRIVE(Overlap.ANY, OperatorActions::addDrive),
   DRAIN(Overlap.ANY, OperatorActions::drain),
   NEW_CODE(Overlap.ANY, OperatorActions::changeCode),
+  TAGGING_JOB(Overlap.ANY, OperatorActions.job(BatchJob.Operation.TAG)),
+  REENCRYPTION_JOB(Overlap.ANY, OperatorActions.job(BatchJob.Operation.REENCRYPT)),
+  BACKUP(Overlap.ANY, Backups::backUpAndRestore),
   DECOMMISSION(Overlap.ONE_LOSS, OperatorActions::decommission),
   REMOVAL_AND_RETURN(Overlap.ONE_LOSS, OperatorActions::removeAbsent),
+  NEW_MACHINES(Overlap.NONE, OperatorActions::replaceMachines),
+  LOST_QUORUM(Overlap.NONE, LostQuorum::loseAndRecover),
   TOLERATED_LOSS(Overlap.NONE, Drills::loseWhatIsTolerated),
   LEADER_WITHOUT_DISK(Overlap.NONE, Drills::freezeLeader),
   LEADER_WITHOUT_CALLS(Overlap.NONE, Drills::blockCallsOfLeader),

@@ -6,6 +6,7 @@ import coffer.node.admin.storage.DriveAnswer;
 import coffer.node.admin.storage.DriveRoutes;
 import coffer.node.admin.storage.LayoutRoutes;
 import coffer.node.index.IndexNode;
+import coffer.simulation.client.BatchJob;
 import coffer.simulation.cluster.SimulatedCluster;
 import coffer.simulation.cluster.SimulatedNode;
 import coffer.simulation.cluster.Time;
@@ -14,13 +15,20 @@ import coffer.simulation.machine.Network;
 import coffer.simulation.scheduler.SimulatedProcess;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
 
 /** What an operator does through the admin API, while other faults go on. */
 final class OperatorActions {
   private static final Duration ACTION_MAX = Duration.ofMinutes(10);
+
+  /** About as long as a job takes without faults. */
+  private static final int JOB_MILLIS = 2_000;
+
   private static final List<String> CODES =
       List.of("off", "auto", "2+1", "2+2", "3+2", "4+2", "3+3");
 
@@ -78,6 +86,51 @@ final class OperatorActions {
     if (succeeds(fault.cluster.any(), LayoutRoutes.APPLY, new LayoutRoutes.Apply(code))) {
       fault.begin(code);
     }
+  }
+
+  /** Runs a job. Half of them lose the leader that works on them. */
+  static Fault.Action job(BatchJob.Operation operation) {
+    return fault -> {
+      if (fault.claim(operation)) {
+        var job = new BatchJob(fault.cluster, operation, fault.random.nextLong());
+        var leader = fault.cluster.leader().filter(_ -> fault.random.nextBoolean());
+        fault.begin(job);
+        if (leader.isPresent() && fault.claim(leader.get())) {
+          Time.sleep(Duration.ofMillis(fault.random.nextInt(JOB_MILLIS)));
+          leader.get().cutPower();
+          fault.hold(job);
+          leader.get().start();
+        }
+        job.requireDone();
+      }
+    };
+  }
+
+  /**
+   * Replaces two nodes by new ones during uploads, and switches the old ones off only afterwards.
+   */
+  static void replaceMachines(Injection fault) throws IOException {
+    var nodes = new ArrayList<>(fault.cluster.nodes());
+    Collections.shuffle(nodes, fault.random);
+    var old = nodes.subList(0, 2);
+    var replaced = new CompletableFuture<Void>();
+    var uploads =
+        Stream.of(old.getFirst(), fault.victim())
+            .map(gateway -> fault.clients.upload(gateway, List.of(replaced)))
+            .toArray(CompletableFuture<?>[]::new);
+    fault.begin(old);
+    for (var node : old) {
+      var added = fault.cluster.add(fault.random, node.zone());
+      Time.require("new nodes join", ACTION_MAX, added::absence);
+      remove(fault, node);
+    }
+    replaced.complete(null);
+    var ended = CompletableFuture.allOf(uploads);
+    Time.require(
+        "every request gets an answer",
+        ACTION_MAX,
+        () -> ended.isDone() ? List.of() : fault.clients.inProgress());
+    old.forEach(SimulatedNode::kill);
   }
 
   static void decommission(Injection fault) {

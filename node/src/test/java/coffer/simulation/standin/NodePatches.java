@@ -50,8 +50,9 @@ public final class NodePatches {
     return Optional.empty();
   }
 
-  @After("coffer.http.Gateway$Dependencies#<init>")
-  static void keepStores(Gateway.Dependencies stores) {
+  @After("coffer.http.Gateway#<init>")
+  static void keepStores(Gateway gateway, Gateway.Dependencies stores) {
+    SimulatedProcess.current().put(Gateway.class, gateway);
     SimulatedProcess.current().put(Gateway.Dependencies.class, stores);
   }
 

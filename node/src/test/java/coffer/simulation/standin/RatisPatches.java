@@ -85,6 +85,10 @@ public final class RatisPatches {
     return Map.of();
   }
 
+  /** The JVM has one registry of JMX, which would keep every killed node. */
+  @Replace("org.apache.ratis.thirdparty.com.codahale.metrics.jmx.JmxReporter#start")
+  static void registerNoMetrics() {}
+
   @Replace({
     "org.apache.ratis.server.storage.RaftStorageDirectoryImpl#lock",
     "org.apache.ratis.thirdparty.com.codahale.metrics.Timer#update",

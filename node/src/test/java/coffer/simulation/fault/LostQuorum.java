@@ -1,0 +1,130 @@
+package coffer.simulation.fault;
+
+import coffer.node.cluster.recover.Operator;
+import coffer.node.cluster.recover.Recovery;
+import coffer.node.cluster.status.ConditionKind;
+import coffer.node.index.IndexNode;
+import coffer.node.index.log.LogPeer;
+import coffer.node.runtime.Folders;
+import coffer.simulation.cluster.SimulatedNode;
+import coffer.simulation.cluster.Time;
+import coffer.simulation.cluster.Violation;
+import coffer.simulation.scheduler.SimulatedProcess;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Loses most voters for good, and follows the manual: {@code coffer recover} on a survivor, and new
+ * nodes with the drives and the shards of the lost ones. The survivors have all acknowledged
+ * writes, so the usual checks apply afterwards.
+ */
+final class LostQuorum implements Operator {
+  private static final Logger LOG = LoggerFactory.getLogger(LostQuorum.class);
+  private static final Duration STEP_MAX = Duration.ofMinutes(10);
+  private static final Duration CATCHING_UP = Duration.ofSeconds(5);
+  private static final Duration WAIT = Duration.ofSeconds(30);
+  private static final Duration FENCED_WITHIN = Duration.ofSeconds(20);
+
+  private final Injection fault;
+  private boolean interrupts;
+
+  private LostQuorum(Injection fault) {
+    this.fault = fault;
+    interrupts = fault.random.nextBoolean();
+  }
+
+  static void loseAndRecover(Injection fault) throws IOException {
+    fault.clients.setPaused(true);
+    Time.require("every request gets an answer", STEP_MAX, fault.clients::inProgress);
+    Time.sleep(CATCHING_UP);
+    var lost = majorityOfVoters(fault);
+    fault.begin(lost);
+    for (var node : lost) {
+      node.cutPower();
+    }
+    fault.clients.setPaused(false);
+    fault.hold(lost);
+    var survivors = fault.cluster.nodes().stream().filter(one -> !lost.contains(one)).toList();
+    var operator = new LostQuorum(fault);
+    Time.retry("coffer recover succeeds", STEP_MAX, () -> operator.recover(fault.anyOf(survivors)));
+    requireFenced(fault, lost.getFirst());
+    for (var node : lost) {
+      joinWithOldShards(node);
+    }
+    lost.forEach(node -> Time.require("new nodes join", STEP_MAX, node::absence));
+    Time.require(
+        "the old shards bring all objects back",
+        STEP_MAX,
+        () ->
+            fault.cluster.nodes().stream()
+                .filter(node -> node.status().countOf(ConditionKind.BLOBS_LOST) > 0)
+                .map(node -> node + " reports lost blobs")
+                .toList());
+  }
+
+  private static List<SimulatedNode> majorityOfVoters(Injection fault) {
+    var voters =
+        Time.retry(
+            "a node knows the voters",
+            STEP_MAX,
+            () -> fault.cluster.any().ask(LostQuorum::addressesOfVoters));
+    var nodes = new ArrayList<>(fault.cluster.nodes());
+    nodes.removeIf(node -> !voters.contains(node.host().address()));
+    Collections.shuffle(nodes, fault.random);
+    return nodes.subList(0, nodes.size() / 2 + 1);
+  }
+
+  private static List<String> addressesOfVoters(SimulatedProcess node) {
+    return node.get(IndexNode.class).replicas().getFirst().log().members().voters().stream()
+        .map(LogPeer::host)
+        .toList();
+  }
+
+  private SimulatedNode recover(SimulatedNode survivor) {
+    return survivor.run(
+        _ -> {
+          Recovery.run(survivor.configuration().settings(), WAIT, this);
+          return survivor;
+        });
+  }
+
+  @Override
+  public void tell(String line) {
+    LOG.info("{}", line);
+  }
+
+  /** Half of the recoveries lose their command and its node once, soon after the confirmation. */
+  @Override
+  public void requireConsent() {
+    if (interrupts) {
+      interrupts = false;
+      var process = SimulatedProcess.current();
+      long nanos = fault.random.nextLong(50_000_000L << fault.random.nextInt(7));
+      process.spawnAfter(nanos, () -> Runtime.getRuntime().halt(1));
+    }
+  }
+
+  private static void requireFenced(Injection fault, SimulatedNode lost) {
+    lost.start();
+    Time.sleep(FENCED_WITHIN);
+    if (lost.serves()) {
+      throw new Violation("a lost node is fenced", List.of(lost + " serves"));
+    }
+    fault.hold(lost);
+    lost.kill();
+  }
+
+  private static void joinWithOldShards(SimulatedNode node) throws IOException {
+    for (var part : Folders.list(node.host().devices().getFirst().folder())) {
+      if (!part.endsWith("chunks")) {
+        Folders.delete(part);
+      }
+    }
+    node.startAsNewNode();
+  }
+}
