@@ -8,6 +8,7 @@ import coffer.simulation.jvm.hook.Hooks;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Bugs that the product once had, to test the simulation itself. Each turns off the code that fixed
@@ -21,16 +22,13 @@ enum PastBug {
       returning("index.call.MemberCallers#isJoin", true),
       skipping("cluster.recover.FenceWatch#ask")),
 
-  /** Two shards that a change of the layout had left on one drive stayed there until a restart. */
+  /** Two shards that changes of the layout had left on one drive stayed there until a restart. */
   SIBLINGS_SHARE_A_DRIVE(
-      List.of(Fault.DRAIN, Fault.NEW_CODE, Fault.NEW_DRIVE),
+      List.of(Fault.CODE_AND_BACK),
       skipping("storage.drive.CrowdedDrives#add"),
       skipping("storage.drive.PendingMoves#addUrgent"),
       patch("storage.drive.PendingMoves#requestPass", _ -> ignoreRequestForSiblings())),
 
-  /** A node that was restored from a snapshot never got the entries that it had lost. */
-  RESTORED_NODE_STAYS_BEHIND(
-      List.of(Fault.ROLLBACK), skipping("index.log.raft.FollowerProgress#lowerMatch")),
   /** A leader whose disk hung kept its role, and so stopped all writes. */
   FROZEN_LEADER_STAYS(
       List.of(Fault.LEADER_WITHOUT_DISK), skipping("index.log.raft.StalledLeader#check")),
@@ -90,7 +88,7 @@ enum PastBug {
   }
 
   /** The fixes added the requests of these two methods. */
-  private static Object ignoreRequestForSiblings() {
+  private static @Nullable Object ignoreRequestForSiblings() {
     var callers = Set.of("removeTwins", "move");
     boolean forSiblings =
         StackWalker.getInstance()

@@ -26,7 +26,8 @@ record Scenario(long seed, Setup setup, List<Step> steps) {
   /** Each seed uses only some kinds of faults, so that these meet each other often. */
   static Scenario of(long seed, Options options, Optional<PastBug> bug) {
     var random = new SplittableRandom(seed);
-    var setup = Setup.random(random.split(), options.number("nodes", seed), options.number("zones", seed));
+    var setup =
+        Setup.random(random.split(), options.number("nodes", seed), options.number("zones", seed));
     var kinds = new ArrayList<>(options.faults(bug));
     Collections.shuffle(kinds, random);
     kinds.subList(Math.min(kinds.size(), random.nextInt(4, 16)), kinds.size()).clear();

@@ -3,7 +3,6 @@ package coffer.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import java.util.stream.Stream;
 import coffer.simulation.fault.Fault;
 import coffer.simulation.jvm.PatchedJvm;
 import coffer.simulation.jvm.Site;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests what the simulation does outside its own JVM. */

@@ -36,8 +36,8 @@ final class Simulation {
 
   private static final int SEEDS_WORTH_OPTIMIZING = 10;
 
-  /** Not all killed nodes are collected, which costs a JVM about 200 MB for each seed. */
-  private static final int SEEDS_PER_JVM = 16;
+  /** A killed node does not free all its native memory, so a long run changes its JVM. */
+  private static final int SEEDS_PER_JVM = 64;
 
   private Simulation() {}
 

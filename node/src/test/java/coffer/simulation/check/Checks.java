@@ -46,8 +46,19 @@ public record Checks(SimulatedCluster cluster, Clients clients, Coverage coverag
     Time.require("health returns", RECOVERY_MAX, this::complaints);
   }
 
+  /** As {@link #requireHealth}, after a loss that the status was right to report. */
+  public void requireReturnOfLostBlobs() {
+    Time.require(
+        "the old shards bring all objects back",
+        RECOVERY_MAX,
+        () -> cluster.nodes().stream().flatMap(node -> complaints(look(node)).stream()).toList());
+  }
+
   private List<String> complaints() {
-    var status = status(cluster.any());
+    return complaints(status(cluster.any()));
+  }
+
+  private static List<String> complaints(ClusterStatus status) {
     var complaints = new ArrayList<String>();
     status.conditions().stream()
         .filter(condition -> condition.severity() != Condition.Severity.INFO)
@@ -58,13 +69,18 @@ public record Checks(SimulatedCluster cluster, Clients clients, Coverage coverag
     return complaints;
   }
 
-  private ClusterStatus status(SimulatedNode node) {
+  private ClusterStatus look(SimulatedNode node) {
     var status = node.status();
     status.conditions().forEach(condition -> coverage.reached("status: " + condition.name()));
     if (status.countOf(ConditionKind.SWEEP_PAUSED) > 0) {
       // A node that has missed the deletion of many of its few blobs asks its operator.
       cluster.nodes().forEach(each -> each.admin(QuarantineRoutes.RESUME, AdminRoute.NONE));
     }
+    return status;
+  }
+
+  private ClusterStatus status(SimulatedNode node) {
+    var status = look(node);
     if (status.countOf(ConditionKind.BLOBS_LOST) > 0) {
       throw new Violation("no blob is reported lost", List.of(node + ": " + status.blobs()));
     }

@@ -10,6 +10,7 @@ import coffer.simulation.scheduler.SimulatedProcess;
 import coffer.simulation.standin.ClientPort;
 import coffer.store.object.TagSet;
 import coffer.store.text.XmlElement;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -130,10 +131,11 @@ public final class BatchJob {
     var job = describe(node);
     var bucket = Key.findBucket(node, Clients.BUCKET);
     var rows = new ArrayList<JobReport.Row>();
-    for (var file : Key.listVersions(node, bucket)) {
-      if (file.key().startsWith("job-" + id + "/results/")) {
-        var bytes = new Key(bucket, file.key()).download(node, () -> {}).orElseThrow();
-        new String(bytes, UTF_8).lines().map(BatchJob::row).forEach(rows::add);
+    var manifest = new Key(bucket, "job-" + id + "/manifest.json").download(node, () -> {});
+    if (manifest.isPresent()) {
+      for (var file : new ObjectMapper().readTree(manifest.get()).path("Results")) {
+        var bytes = new Key(bucket, file.path("Key").asText()).download(node, () -> {});
+        new String(bytes.orElseThrow(), UTF_8).lines().map(BatchJob::row).forEach(rows::add);
       }
     }
     var counts = job.child("ProgressSummary").orElseThrow();

@@ -127,7 +127,7 @@ public final class Clients {
 
   /** Begins an upload of several stripes, whose client sends a further chunk after each pause. */
   public CompletableFuture<?> upload(SimulatedNode through, List<CompletableFuture<Void>> pauses) {
-    var key = keys.get(random.nextInt(KEYS));
+    var key = keys.get(random.nextInt(HOT_KEYS));
     var content = new Content(++values, LARGE_BYTES, true, pauses);
     return write(through, key, content.value(), node -> key.put(node, content));
   }

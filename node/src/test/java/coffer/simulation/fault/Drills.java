@@ -20,6 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /**
  * Faults that hit a healthy cluster alone, so that more than safety can be required during them.
@@ -30,6 +31,9 @@ final class Drills {
 
   private static final Duration SHORT_PAUSE = Duration.ofMillis(1_300);
   private static final int RESTARTS_MAX = 4;
+
+  /** So many that the gateway is likely to hold no piece of one of them. */
+  private static final int IDLE_UPLOADS = 3;
 
   private Drills() {}
 
@@ -93,14 +97,22 @@ final class Drills {
     }
   }
 
-  /** Restarts other nodes one by one during two uploads. One is slow, the other is idle. */
+  /** Restarts other nodes one by one during uploads, of which one is slow and the others idle. */
   static void restartDuringUpload(Injection fault) {
+    if (fault.random.nextBoolean()) {
+      // Uploads of copies notice a restart in their own way.
+      OperatorActions.applyCode(fault, "off");
+      Time.sleep(TERM);
+    }
     var gateway = fault.victim();
     var others =
         fault.cluster.nodes().stream().filter(one -> one != gateway).limit(RESTARTS_MAX).toList();
     var restarted = others.stream().map(_ -> new CompletableFuture<Void>()).toList();
     var upload = fault.clients.upload(gateway, restarted);
-    var idle = fault.clients.upload(gateway, List.of(restarted.getLast()));
+    var idle =
+        Stream.generate(() -> fault.clients.upload(gateway, List.of(restarted.getLast())))
+            .limit(IDLE_UPLOADS)
+            .toList();
     fault.begin(others);
     for (var node : others) {
       Time.sleep(TERM);
@@ -111,7 +123,8 @@ final class Drills {
       restarted.get(others.indexOf(node)).complete(null);
     }
     Time.retry("an upload outlasts a rolling restart", Duration.ZERO, upload::join);
-    Time.retry("an idle upload outlasts a rolling restart", Duration.ZERO, idle::join);
+    idle.forEach(
+        one -> Time.retry("an idle upload outlasts a rolling restart", Duration.ZERO, one::join));
   }
 
   static void deleteDuringDownload(Injection fault) {

@@ -35,6 +35,7 @@ public enum Fault {
   NEW_DRIVE(Overlap.ANY, OperatorActions::addDrive),
   DRAIN(Overlap.ANY, OperatorActions::drain),
   NEW_CODE(Overlap.ANY, OperatorActions::changeCode),
+  CODE_AND_BACK(Overlap.ANY, OperatorActions::changeCodeAndBack),
   TAGGING_JOB(Overlap.ANY, OperatorActions.job(BatchJob.Operation.TAG)),
   REENCRYPTION_JOB(Overlap.ANY, OperatorActions.job(BatchJob.Operation.REENCRYPT)),
   BACKUP(Overlap.ANY, Backups::backUpAndRestore),

@@ -2,7 +2,6 @@ package coffer.simulation.fault;
 
 import coffer.node.cluster.recover.Operator;
 import coffer.node.cluster.recover.Recovery;
-import coffer.node.cluster.status.ConditionKind;
 import coffer.node.index.IndexNode;
 import coffer.node.index.log.LogPeer;
 import coffer.node.runtime.Folders;
@@ -57,14 +56,7 @@ final class LostQuorum implements Operator {
       joinWithOldShards(node);
     }
     lost.forEach(node -> Time.require("new nodes join", STEP_MAX, node::absence));
-    Time.require(
-        "the old shards bring all objects back",
-        STEP_MAX,
-        () ->
-            fault.cluster.nodes().stream()
-                .filter(node -> node.status().countOf(ConditionKind.BLOBS_LOST) > 0)
-                .map(node -> node + " reports lost blobs")
-                .toList());
+    fault.checks.requireReturnOfLostBlobs();
   }
 
   private static List<SimulatedNode> majorityOfVoters(Injection fault) {

@@ -29,6 +29,7 @@ final class OperatorActions {
   /** About as long as a job takes without faults. */
   private static final int JOB_MILLIS = 2_000;
 
+  private static final int CHANGES_OF_MIND = 4;
   private static final List<String> CODES =
       List.of("off", "auto", "2+1", "2+2", "3+2", "4+2", "3+3");
 
@@ -83,9 +84,29 @@ final class OperatorActions {
 
   static void changeCode(Injection fault) {
     var code = fault.anyOf(CODES);
-    if (succeeds(fault.cluster.any(), LayoutRoutes.APPLY, new LayoutRoutes.Apply(code))) {
+    if (applyCode(fault, code)) {
       fault.begin(code);
     }
+  }
+
+  /**
+   * Takes back a change of the code, several times. Each return may give the nodes other shards of
+   * the same code, while they still have those of earlier layouts.
+   */
+  static void changeCodeAndBack(Injection fault) {
+    var wide = fault.anyOf(List.of("3+2", "4+2", "3+3"));
+    if (fault.claim(CODES) && applyCode(fault, wide)) {
+      fault.begin(wide);
+      for (int change = 0; change < CHANGES_OF_MIND; change++) {
+        Time.sleep(Duration.ofMillis(fault.random.nextInt(250 << fault.random.nextInt(6))));
+        applyCode(fault, "2+1");
+        applyCode(fault, wide);
+      }
+    }
+  }
+
+  static boolean applyCode(Injection fault, String code) {
+    return succeeds(fault.cluster.any(), LayoutRoutes.APPLY, new LayoutRoutes.Apply(code));
   }
 
   /** Runs a job. Half of them lose the leader that works on them. */
@@ -124,6 +145,8 @@ final class OperatorActions {
       Time.require("new nodes join", ACTION_MAX, added::absence);
       remove(fault, node);
     }
+    // No other write may replace these objects before they are read.
+    fault.clients.setPaused(true);
     replaced.complete(null);
     var ended = CompletableFuture.allOf(uploads);
     Time.require(
