@@ -26,7 +26,7 @@ final class SeedsTest {
   void seedsPassAndRepeatAndFindAPastBug() throws Exception {
     long seed =
         LongStream.iterate(1, next -> next + 1)
-            .filter(SeedsTest::beginsWithADownload)
+            .filter(next -> isBrief(next, 1) && isBrief(next + 1, 0) && beginsWithADownload(next))
             .findFirst()
             .orElseThrow();
     var first = output("seeds=%d-%d".formatted(seed, seed + 1));
@@ -38,9 +38,20 @@ final class SeedsTest {
     assertTrue(second.contains("-Dcoffer.simulation='bugs=DOWNLOAD_LOSES_ITS_BLOB "), second);
   }
 
-  private static boolean beginsWithADownload(long seed) {
+  private static List<Fault> faults(long seed) {
     var scenario = Scenario.of(seed, Options.parse(List.of(SHORT.split(" "))), Optional.empty());
-    return scenario.steps().getFirst().fault() == Fault.SLOW_DOWNLOAD;
+    return scenario.steps().stream().map(Scenario.Step::fault).toList();
+  }
+
+  private static boolean beginsWithADownload(long seed) {
+    return faults(seed).getFirst() == Fault.SLOW_DOWNLOAD;
+  }
+
+  /** A drill or an interrupted backup takes minutes of simulated time, and CI has one minute. */
+  private static boolean isBrief(long seed, int drills) {
+    var faults = faults(seed);
+    return !faults.contains(Fault.BACKUP)
+        && faults.stream().filter(fault -> fault.overlap() == Fault.Overlap.NONE).count() == drills;
   }
 
   /** The lines that have the traces. */
