@@ -31,12 +31,19 @@ final class DriveFaults {
     };
   }
 
-  /** Changes bytes in the blob files and journals of one drive, without telling its node. */
+  /**
+   * Changes bytes in the blob files and journals of one drive, without telling its node. The index
+   * is spared in a zone of fewer than three nodes, which has no quorum without it.
+   */
   static void flipBits(Injection fault) throws IOException {
-    var device = fault.anyOf(fault.victim().host().devices());
+    var node = fault.victim();
+    var device = fault.anyOf(node.host().devices());
+    boolean refillable = fault.cluster.nodesIn(node.zone()).size() >= 3;
     fault.begin(device);
     for (var file : tree(device.folder())) {
-      if (file.toString().matches(".*\\.(blob|journal)") && Files.size(file) > 0) {
+      if (file.toString().matches(".*\\.(blob|journal)")
+          && Files.size(file) > 0
+          && (refillable || !file.startsWith(device.folder().resolve("index")))) {
         try (var open = new RandomAccessFile(file.toFile(), "rw")) {
           long position = fault.random.nextLong(open.length());
           open.seek(position);
