@@ -128,7 +128,7 @@ final class ReplicatedBlobTest {
     pass(ReplicatedBlob.LOOK);
     assertEquals(Future.State.SUCCESS, append(blob).state());
     pass(ReplicatedBlob.LOOK);
-    assertFalse(alarms.stream().anyMatch(alarm -> alarm.end.equals(blob.remains())));
+    assertFalse(alarms.stream().anyMatch(alarm -> alarm.end == blob.remains()));
   }
 
   @Test
