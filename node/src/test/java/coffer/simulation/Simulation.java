@@ -37,7 +37,7 @@ final class Simulation {
   private static final int SEEDS_WORTH_OPTIMIZING = 10;
 
   /** A killed node does not free all its native memory, so a long run changes its JVM. */
-  private static final int SEEDS_PER_JVM = 64;
+  private static final int SEEDS_PER_JVM = 32;
 
   private Simulation() {}
 
