@@ -17,6 +17,9 @@ final class FoundRows {
   private static final Pattern MATERIAL =
       Pattern.compile("\\{\"id\":\"([0-9a-f]{64})\",\"sealed\":\"([A-Za-z0-9+/=]{56})\"");
 
+  /** The size of a ciphertext blob without its key's ARN and its ciphertext. */
+  private static final int BLOB_FIXED_BYTES = 63;
+
   record Material(String id, String sealed) {}
 
   /** A ciphertext blob of the key service, with its encryption context as it is authenticated. */
@@ -58,8 +61,10 @@ final class FoundRows {
         attempt(
             () -> {
               var key = sealedKey(in);
-              require(
-                  in.position() - key.blob().length() / 2 == blobAt && key.blob().length() > 190);
+              int blobBytes = key.blob().length() / 2;
+              require(in.position() - blobBytes == blobAt && blobBytes > 95);
+              // Other rows name keys too, and the bytes before such a name can look like lengths.
+              require(BLOB_FIXED_BYTES + in.getChar(blobAt + 1) <= blobBytes);
               sealedKeys.add(key);
             });
       }
