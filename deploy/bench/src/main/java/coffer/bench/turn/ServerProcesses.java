@@ -94,12 +94,21 @@ public final class ServerProcesses {
   private static boolean holds(Path process, Set<String> sockets) {
     try (var files = Files.newDirectoryStream(process.resolve("fd"))) {
       for (var file : files) {
-        if (sockets.contains(Files.readSymbolicLink(file).toString())) {
+        if (isOneOf(sockets, file)) {
           return true;
         }
       }
       return false;
     } catch (IOException | DirectoryIteratorException ended) {
+      return false;
+    }
+  }
+
+  /** A running server closes files all the time, which must not end the search. */
+  private static boolean isOneOf(Set<String> sockets, Path descriptor) {
+    try {
+      return sockets.contains(Files.readSymbolicLink(descriptor).toString());
+    } catch (IOException closed) {
       return false;
     }
   }
