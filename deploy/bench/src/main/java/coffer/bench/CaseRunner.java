@@ -76,7 +76,7 @@ final class CaseRunner implements AutoCloseable {
       var shares = shares(testCase);
       console.heading(testCase + (where.nodes() == 0 ? "" : ", " + where.describe()));
       var measured =
-          new InterleavedTurns(sides, load, plan.turns())
+          new InterleavedTurns(sides, load, plan.turns(), plan.order())
               .run(
                   testCase,
                   (done, side, number, turn) -> {

@@ -27,7 +27,9 @@ record PeakTurn(double rate, double cpuMicros, double bytes) {
    */
   static PeakTurn of(Side side, Case testCase, Load load, int seconds)
       throws IOException, InterruptedException {
-    var turns = new InterleavedTurns(List.of(side), load.unpaced(seconds), 1);
+    var turns =
+        new InterleavedTurns(
+            List.of(side), load.unpaced(seconds), 1, InterleavedTurns.Order.ALTERNATING);
     var best = new PeakTurn(0, Double.NaN, 0);
     int withoutGain = 0;
     for (int i = 0; i < TURNS_MAX && withoutGain < WITHOUT_GAIN; i++) {

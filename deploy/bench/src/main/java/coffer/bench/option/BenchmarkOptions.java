@@ -195,6 +195,11 @@ public final class BenchmarkOptions {
     @Option(names = "--vs", paramLabel = "URL,..", description = "endpoints of the second server")
     Optional<String> endpoints = Optional.empty();
 
+    @Option(
+        names = "--at-once",
+        description = "loads the servers at the same time, to compare their CPU time precisely")
+    boolean atOnce;
+
     @Option(names = "--vs-bucket", paramLabel = "NAME", description = "see --bucket")
     Optional<String> bucket = Optional.empty();
 

@@ -2,6 +2,7 @@ package coffer.bench.option;
 
 import static coffer.bench.option.NumberRange.check;
 
+import coffer.bench.turn.InterleavedTurns.Order;
 import coffer.bench.work.ByteSize;
 import coffer.bench.work.Case;
 import coffer.bench.work.Load;
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param subject the subject of the measurement
  * @param cases the cases, in order
  * @param turns number of turns per side and case
+ * @param order whether the sides alternate
  * @param ceilingSeconds duration of the turns that measure the client's own limit; 0 for none
  * @param limits whether to measure the machine's limits first
  * @param limitsFolder folder to measure fsync in
@@ -28,6 +30,7 @@ public record Plan(
     List<Case> cases,
     Load load,
     int turns,
+    Order order,
     int ceilingSeconds,
     boolean limits,
     Path limitsFolder,
@@ -81,11 +84,15 @@ public record Plan(
 
   private static Plan of(BenchmarkOptions options, Subject subject, List<Work> works) {
     boolean compared = options.second.endpoints.isPresent();
+    if (options.second.atOnce && !compared) {
+      throw new IllegalArgumentException("--at-once needs --vs");
+    }
     return new Plan(
         subject,
         cases(options, works),
         load(options.work, compared),
         check("--turns", options.work.turns.orElse(compared ? 5 : 1), 1, TURNS_MAX),
+        options.second.atOnce ? Order.AT_ONCE : Order.ALTERNATING,
         check("--ceiling-seconds", options.limit.ceilingSeconds, 0, SECONDS_MAX),
         options.limit.measured,
         options.limit.folder,

@@ -2,19 +2,32 @@ package coffer.bench.turn;
 
 import coffer.bench.work.Case;
 import coffer.bench.work.Load;
+import coffer.bench.work.ParallelTask;
 import coffer.bench.work.Workload;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The alternating turns of a case on all sides (A B A B), so that disturbances of the machine
- * affect all sides.
+ * The turns of a case on all sides, alternating (A B A B) or at once, so that disturbances of the
+ * machine affect all sides.
  */
 public final class InterleavedTurns {
   private final List<Side> sides;
   private final Load load;
   private final int turns;
+  private final Order order;
+
+  /** How the sides share the time of a round. */
+  public enum Order {
+    ALTERNATING,
+
+    /**
+     * Even short disturbances then affect all sides alike, which makes ratios of CPU time precise.
+     * The sides compete, so their rates and latencies mean little.
+     */
+    AT_ONCE
+  }
 
   /** A listener for the results of turns. */
   @FunctionalInterface
@@ -25,10 +38,11 @@ public final class InterleavedTurns {
     void turned(Case testCase, Side side, int number, Turn turn) throws IOException;
   }
 
-  public InterleavedTurns(List<Side> sides, Load load, int turns) {
+  public InterleavedTurns(List<Side> sides, Load load, int turns, Order order) {
     this.sides = List.copyOf(sides);
     this.load = load;
     this.turns = turns;
+    this.order = order;
   }
 
   /** Warms up all sides, then measures them. */
@@ -48,20 +62,35 @@ public final class InterleavedTurns {
         }
       }
     }
-    for (int number = 1; number <= turns; number++) {
-      for (int place = 0; place < sides.size(); place++) {
-        // Three sides go A B C A C B, so that each follows both others equally often.
-        int i = number % 2 == 0 && place > 0 ? sides.size() - place : place;
-        var turn = turn(sides.get(i), workloads.get(i));
-        measured.get(i).add(turn);
-        listener.turned(testCase, sides.get(i), number, turn);
-      }
+    for (int round = 1; round <= turns; round++) {
+      int number = round;
+      forEachPlace(
+          place -> {
+            // Three sides go A B C A C B, so that each follows both others equally often.
+            int i = number % 2 == 0 && place > 0 ? sides.size() - place : place;
+            var turn = turn(sides.get(i), workloads.get(i));
+            synchronized (measured) {
+              measured.get(i).add(turn);
+              listener.turned(testCase, sides.get(i), number, turn);
+            }
+          });
     }
     var all = new ArrayList<CaseResult.SideResult>();
     for (int i = 0; i < sides.size(); i++) {
       all.add(new CaseResult.SideResult(sides.get(i).name(), measured.get(i)));
     }
     return new CaseResult(testCase, all);
+  }
+
+  private void forEachPlace(ParallelTask.Task task) throws IOException, InterruptedException {
+    switch (order) {
+      case ALTERNATING -> {
+        for (int place = 0; place < sides.size(); place++) {
+          task.run(place);
+        }
+      }
+      case AT_ONCE -> ParallelTask.each(sides.size(), task);
+    }
   }
 
   private static Turn turn(Side side, Workload workload) throws IOException, InterruptedException {

@@ -11,7 +11,7 @@ public final class ParallelTask {
   /** A task with a number, from 0. */
   @FunctionalInterface
   public interface Task {
-    void run(int number) throws IOException;
+    void run(int number) throws IOException, InterruptedException;
   }
 
   private ParallelTask() {}

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.bench.turn.InterleavedTurns.Order;
 import coffer.bench.work.Case;
 import coffer.bench.work.Work;
 import java.util.List;
@@ -44,6 +45,13 @@ final class PlanTest {
     assertEquals(
         List.of(new Case(Work.RANGE, 16 << 20, 1), new Case(Work.MULTIPART, 1 << 30, 1)),
         plan("--work range,multipart").cases());
+  }
+
+  @Test
+  void onlyAComparisonRunsAtOnce() {
+    assertEquals(Order.ALTERNATING, plan("--work put --vs http://127.0.0.1:1").order());
+    assertEquals(Order.AT_ONCE, plan("--work put --vs http://127.0.0.1:1 --at-once").order());
+    assertThrows(IllegalArgumentException.class, () -> plan("--work put --at-once"));
   }
 
   @Test
