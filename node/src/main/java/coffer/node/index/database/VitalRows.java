@@ -192,9 +192,17 @@ public final class VitalRows {
     }
   }
 
+  /** Waits for the turn of the writers, since one of them may be about to append to the file. */
   private void delete() throws IOException {
-    current = false;
-    file.delete();
+    try {
+      inTurn(
+          _ -> {
+            current = false;
+            file.delete();
+          });
+    } catch (UncheckedIOException failed) {
+      throw failed.getCause();
+    }
   }
 
   private void rewrite(RocksDB rocks) throws IOException, RocksDBException {
@@ -259,21 +267,24 @@ public final class VitalRows {
 
   private boolean attempt(Step step) {
     try {
-      return onlyReplica.getAsBoolean()
-          && writes.maintain(
-              "cannot read the index",
-              rocks -> {
-                try {
-                  step.run(rocks);
-                  return true;
-                } catch (IOException failed) {
-                  throw new UncheckedIOException(failed);
-                }
-              });
+      return onlyReplica.getAsBoolean() && inTurn(step);
     } catch (UncheckedIOException | CorruptRowException failed) {
       warn(failed);
       return false;
     }
+  }
+
+  private boolean inTurn(Step step) {
+    return writes.maintain(
+        "cannot read the index",
+        rocks -> {
+          try {
+            step.run(rocks);
+            return true;
+          } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+          }
+        });
   }
 
   private void warn(Exception failure) {
