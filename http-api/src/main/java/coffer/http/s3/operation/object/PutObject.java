@@ -97,14 +97,18 @@ public final class PutObject implements S3Operation {
       UnsupportedObjectHeaders.requireExpress(call, bucket, "appending to objects");
     }
     RequestTags.authorize(access, call, bucket, plan.key());
-    var owned = RequestAcl.add(access, call, bucket, plan.key(), plan.headers());
-    var dated = RequestProvenance.add(access, call, bucket, plan.key(), clock, owned);
-    var kept = RequestLock.add(access, call, bucket, plan.key(), clock, dated);
-    RequestLock.requireChecksum(bucket, kept, headers, "Put Object");
+    var headersWithAcl = RequestAcl.add(access, call, bucket, plan.key(), plan.headers());
+    var headersWithProvenance =
+        RequestProvenance.add(access, call, bucket, plan.key(), clock, headersWithAcl);
+    var storedHeaders =
+        RequestLock.add(access, call, bucket, plan.key(), clock, headersWithProvenance);
+    RequestLock.requireChecksum(bucket, storedHeaders, headers, "Put Object");
     var requester = call.requester(bucket);
     return encryption
         .forWrite(bucket, plan.key(), call.caller(), headers, requester.customerKey())
-        .thenCompose(how -> store(call, bucket, plan, kept, how, requester))
+        .thenCompose(
+            objectEncryption ->
+                store(call, bucket, plan, storedHeaders, objectEncryption, requester))
         .thenApply(
             info ->
                 response(info, plan.offset().isPresent())
@@ -115,15 +119,17 @@ public final class PutObject implements S3Operation {
       S3Call call,
       Bucket bucket,
       Parameters plan,
-      Map<String, String> kept,
-      ObjectEncryption how,
+      Map<String, String> storedHeaders,
+      ObjectEncryption objectEncryption,
       Requester requester) {
-    call.requireSignatureFor(how.algorithm());
-    var rule = EtagRules.of(bucket, how);
+    call.requireSignatureFor(objectEncryption.algorithm());
+    var rule = EtagRules.of(bucket, objectEncryption);
     Body body = LimitedBody.of(RequestBodies.open(call, rule == EtagRule.MD5));
-    var denial = RequestProvenance.deletionDenial(access, call, bucket, plan.key(), kept);
+    var denial = RequestProvenance.deletionDenial(access, call, bucket, plan.key(), storedHeaders);
     var condition = plan.condition().withDeletionDenial(denial);
-    var put = new Objects.Put(bucket, plan.key(), kept, how, rule, condition, body, requester);
+    var put =
+        new Objects.Put(
+            bucket, plan.key(), storedHeaders, objectEncryption, rule, condition, body, requester);
     return plan.offset().isPresent()
         ? objects.append(put, plan.offset().getAsLong())
         : call.changing(
