@@ -1,7 +1,6 @@
 package coffer.simulation;
 
 import coffer.simulation.fault.Fault;
-import coffer.simulation.jvm.Internals;
 import coffer.simulation.jvm.Patch;
 import coffer.simulation.jvm.Site;
 import coffer.simulation.jvm.hook.Hooks;
@@ -44,11 +43,10 @@ enum PastBug {
       patch("object.hold.ReadHolds#during", arguments -> arguments[2])),
   /** An upload that waited for its client did not notice that nodes had forgotten its shards. */
   UPLOAD_MISSES_RESTARTS(
-      List.of(Fault.ROLLING_RESTART),
-      patch("storage.coded.ShardLanes#dropSilent", PastBug::keepIdleShards)),
+      List.of(Fault.ROLLING_RESTART), returning("storage.coded.ShardLane#waitsForClient", false)),
   /** The same was true of copies, which an upload writes once it has lost too many shards. */
   IDLE_COPIES_MISS_RESTARTS(
-      List.of(Fault.ROLLING_RESTART), skipping("storage.replica.ReplicatedBlob#watch")),
+      List.of(Fault.ROLLING_RESTART), skipping("storage.replica.SilentNodeWatch#pollLater")),
   /** Garbage was kept for as long as leaders changed more often than its grace period lasts. */
   ELECTIONS_KEEP_GARBAGE(
       List.of(Fault.FREQUENT_ELECTIONS),
@@ -78,13 +76,6 @@ enum PastBug {
 
   List<Patch> patches() {
     return patches;
-  }
-
-  private static Object keepIdleShards(Object[] arguments) {
-    var original = Internals.method(arguments[0].getClass(), "dropSilent", 2);
-    return (boolean) arguments[2]
-        ? Internals.call(original, arguments[0], arguments[1], false)
-        : Hooks.PROCEED;
   }
 
   /** The fixes added the requests of these two methods. */

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,11 +67,11 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>Beside these states, {@link StripeIntake} may move the incomplete stripe to a spool while the
- * client is idle. A blob that loses its quorum during that time has no remains.
+ * client is idle. If the blob loses its quorum during that time, its remains include the spool.
  */
 final class CodedBlob implements QuorumWriter {
-  /** The time between two looks at whether its nodes answer, and its client sends. */
-  static final Duration LOOK = Duration.ofMillis(250);
+  /** The time between two polls of whether its nodes answer, and its client sends. */
+  static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
   private static final int CHUNK = BlobStore.CHUNK_BYTES;
 
@@ -138,7 +139,7 @@ final class CodedBlob implements QuorumWriter {
             this::accept);
     var _ = lanes.underWay.thenRun(this::forgetFirst);
     var _ = lanes.durable.whenComplete((_, failed) -> conclude(failed));
-    lookLater();
+    pollLater();
   }
 
   private void forgetFirst() {
@@ -146,17 +147,17 @@ final class CodedBlob implements QuorumWriter {
     first = List.of();
   }
 
-  private void lookLater() {
-    timer.unless(lanes.durable, LOOK.toNanos(), () -> turns.run(this::look));
+  private void pollLater() {
+    timer.unless(lanes.durable, POLL_INTERVAL.toNanos(), () -> turns.run(this::poll));
   }
 
-  private void look() {
-    lanes.dropSilent(writers::reachable, /* idleToo= */ intake.hasHandedOver());
+  private void poll() {
+    lanes.dropSilent(writers::reachable);
     if (!lanes.durable.isDone()) {
       if (waitsForClient()) {
         intake.foundIdle();
       }
-      lookLater();
+      pollLater();
     }
   }
 
@@ -371,11 +372,21 @@ final class CodedBlob implements QuorumWriter {
   private void keepRemains(Throwable failed) {
     boolean underWay = !lanes.underWay.isCompletedExceptionally();
     // A short piece must never have the id that a row names.
-    if (lanes.hasFailed() || !intake.hasHandedOver() || (underWay && writers.restoring())) {
+    if (lanes.hasFailed() || (underWay && writers.restoring())) {
       remains.completeExceptionally(failed);
       return;
     }
-    var rest = (first.isEmpty() ? gathered : first).stream().map(SharedArray::exact).toList();
+    intake.unspool(unsent -> offerRemains(underWay, unsent));
+  }
+
+  /**
+   * @param unsent the chunks that follow the gathered ones, and went straight to the spool
+   */
+  private void offerRemains(boolean underWay, List<SharedArray> unsent) {
+    var rest =
+        Stream.concat((first.isEmpty() ? gathered : first).stream(), unsent.stream())
+            .map(SharedArray::exact)
+            .toList();
     if (!underWay) {
       lanes.abandon();
       remains.complete(_ -> CompletableFuture.completedFuture(rest));
@@ -418,7 +429,9 @@ final class CodedBlob implements QuorumWriter {
   }
 
   private void fail(Throwable cause) {
-    lanes.fail(StorageFailures.of(cause));
+    var error = StorageFailures.of(cause);
+    lanes.fail(error);
+    remains.completeExceptionally(error);
     intake.release();
     accept();
   }

@@ -65,6 +65,11 @@ final class ShardLane {
     return unanswered > 0;
   }
 
+  /** Whether the shard is begun and unfinished, and no call to its node is in progress. */
+  boolean waitsForClient() {
+    return cells > 0 && !flushed && !isSending();
+  }
+
   boolean isLive() {
     return !dropped;
   }

@@ -106,15 +106,13 @@ final class ShardLanes {
   }
 
   /**
-   * Drops the shards that wait for silent nodes, if the blob can be read back without them.
-   *
-   * @param idleToo also those that wait for the client. A node that restarts forgets them, and by
-   *     the next stripe a second node may have.
+   * Drops the unfinished shards of silent nodes, if the blob can be read back without them. That
+   * includes shards that only wait for the client: a node that restarts forgets them, and by the
+   * next stripe a second node may have.
    */
-  void dropSilent(Predicate<Member> reachable, boolean idleToo) {
-    Predicate<ShardLane> open =
-        lane -> lane.isSending() || (idleToo && lane.cells() > 0 && !lane.isFlushed());
-    var silent = live(open.and(lane -> !reachable.test(lane.node)));
+  void dropSilent(Predicate<Member> reachable) {
+    var silent =
+        live(lane -> (lane.isSending() || lane.waitsForClient()) && !reachable.test(lane.node));
     int left = live(lane -> lane.isFlushed() || reachable.test(lane.node)).size();
     if (!silent.isEmpty() && !durable.isDone() && left >= quorum.code().data()) {
       LOG.debug("blob {}: dropped the shards of silent nodes", blobId);

@@ -10,6 +10,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StripeIntake {
   /** So often a blob may be found idle within a stripe before it yields. */
-  static final int IDLE_LOOKS_MAX = 4;
+  static final int IDLE_POLLS_MAX = 4;
 
   /** The user of the memory. */
   interface Coder {
@@ -60,13 +61,20 @@ final class StripeIntake {
   private final Deque<Arrival> arrived = new ArrayDeque<>();
   private State state = State.RESTING;
   private CompletableFuture<Void> reservation = new CompletableFuture<>();
+
+  /** Whether {@link #reservation} is granted or queued, and not just a placeholder. */
+  private boolean reserving;
+
+  /** Counts the calls of {@link #stop} and {@link #release}, which cancel the steps under way. */
+  private int stops;
+
   private @Nullable Spool spool;
   private @Nullable Throwable failure;
 
   /** Number of the spool's first chunks that the coder has had before. */
   private int suspended;
 
-  private int idleLooks;
+  private int idlePolls;
   private boolean slow;
   private boolean ended;
 
@@ -110,7 +118,7 @@ final class StripeIntake {
       var next = arrived.peek();
       if (spool == null || next == null || next.last || spool.count() + 1 == stripeChunks) {
         state = State.QUEUED;
-        reservation = memory.reserve(bytes);
+        reserve();
         then(reservation, this::load);
       } else {
         arrived.remove();
@@ -125,6 +133,11 @@ final class StripeIntake {
     if (state == State.CODING && ended) {
       coder.end();
     }
+  }
+
+  private void reserve() {
+    reserving = true;
+    reservation = memory.reserve(bytes);
   }
 
   private static CompletionStage<Void> write(Spool to, SharedArray chunk) {
@@ -149,19 +162,31 @@ final class StripeIntake {
       code();
       return;
     }
+    read(
+        from,
+        later -> {
+          later.forEach(chunk -> coder.take(chunk, new CompletableFuture<>()));
+          code();
+        });
+  }
+
+  /** Empties the spool. The receiver gets the chunks that the coder has not had before. */
+  private void read(Spool from, Consumer<List<SharedArray>> receiver) {
     var chunks = new ArrayList<SharedArray>();
     then(
         from.read(bytes -> chunks.add(new SharedArray(bytes, bytes.length, _ -> {}))),
         () -> {
-          from.delete();
-          spool = null;
-
+          deleteSpool();
           coder.resume(chunks.subList(0, suspended));
-          for (var chunk : chunks.subList(suspended, chunks.size())) {
-            coder.take(chunk, new CompletableFuture<>());
-          }
-          code();
+          receiver.accept(chunks.subList(suspended, chunks.size()));
         });
+  }
+
+  private void deleteSpool() {
+    if (spool != null) {
+      spool.delete();
+      spool = null;
+    }
   }
 
   private void code() {
@@ -170,13 +195,14 @@ final class StripeIntake {
   }
 
   private void then(CompletionStage<?> stage, Runnable next) {
+    int stopsBefore = stops;
     stage.whenComplete(
         (_, failed) ->
             turns.run(
                 () -> {
-                  if (state != State.STOPPED && failed != null) {
+                  if (stops == stopsBefore && failed != null) {
                     coder.fail(failed);
-                  } else if (state != State.STOPPED) {
+                  } else if (stops == stopsBefore) {
                     next.run();
                   }
                 }));
@@ -184,12 +210,12 @@ final class StripeIntake {
 
   /** Notes that a stripe is complete. */
   void stripeTaken() {
-    idleLooks = 0;
+    idlePolls = 0;
   }
 
-  /** Notes that a look found the coder with nothing to do. A client that was slow once gets one. */
+  /** Notes that a poll found the coder with nothing to do. A client that was slow once gets one. */
   void foundIdle() {
-    if (state == State.CODING && (++idleLooks >= IDLE_LOOKS_MAX || slow) && memory.isContended()) {
+    if (state == State.CODING && (++idlePolls >= IDLE_POLLS_MAX || slow) && memory.isContended()) {
       rest();
     }
   }
@@ -209,31 +235,54 @@ final class StripeIntake {
       }
       var held = reservation;
       reservation = new CompletableFuture<>();
+      reserving = false;
       written.whenComplete((_, _) -> giveBack(held));
       then(written, () -> {});
     }
   }
 
-  /** Whether the coder has all chunks that were accepted. */
-  boolean hasHandedOver() {
-    return spool == null;
+  /**
+   * Gives the spooled chunks back after a {@link #stop}, once there is memory for them. Those that
+   * the coder has had go to {@link Coder#resume}. If they cannot be read, the coder fails.
+   *
+   * @param receiver gets the chunks that the coder has not had; at once if there is no spool
+   */
+  void unspool(Consumer<List<SharedArray>> receiver) {
+    var from = spool;
+    if (from == null) {
+      receiver.accept(List.of());
+      return;
+    }
+    state = State.LOADING;
+    if (!reserving) {
+      reserve();
+    }
+    then(
+        reservation,
+        () ->
+            read(
+                from,
+                later -> {
+                  state = State.STOPPED;
+                  receiver.accept(later);
+                }));
   }
 
-  /** Fails the chunks that wait, and all later ones. The memory stays reserved. */
+  /** Fails the chunks that wait, and all later ones. The memory and the spool are kept. */
   void stop(Throwable cause) {
     state = State.STOPPED;
+    stops++;
     failure = cause;
     while (!arrived.isEmpty()) {
       arrived.remove().accepted.completeExceptionally(cause);
     }
-    if (spool != null) {
-      spool.delete();
-    }
   }
 
-  /** Gives the memory back, or the place in its queue, once no chunk can follow. */
+  /** Gives up the spool, and the memory or the place in its queue, once no chunk can follow. */
   void release() {
     state = State.STOPPED;
+    stops++;
+    deleteSpool();
     giveBack(reservation);
     reservation = new CompletableFuture<>();
   }

@@ -6,7 +6,6 @@ import coffer.node.peer.Member;
 import coffer.node.peer.placement.Placement;
 import coffer.store.Failure;
 import coffer.store.StoreException;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -16,7 +15,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,9 +34,6 @@ final class ReplicatedBlob implements QuorumWriter {
 
   /** Number of chunks that a replica may lag before the blob waits for it. */
   static final int BEHIND_MAX = 4;
-
-  /** The time between two looks at whether the nodes of an unfinished blob answer. */
-  static final Duration LOOK = Duration.ofMillis(250);
 
   private final String blobId;
   private final OptionalInt chunks;
@@ -332,42 +327,36 @@ final class ReplicatedBlob implements QuorumWriter {
     }
   }
 
-  /**
-   * Looks for nodes that have stopped, until the blob has ended. A node that restarts forgets its
-   * replica, and all nodes may have done so before a slow client sends the next chunk.
-   */
-  void watch(Predicate<Member> reachable) {
-    stragglers.timer().unless(remains, LOOK.toNanos(), () -> look(reachable));
+  /** Whether it has neither failed nor got its last chunk. */
+  synchronized boolean isOpen() {
+    return failure == null && ending == null;
   }
 
-  private void look(Predicate<Member> reachable) {
+  /** Drops the replicas of the chosen nodes, if the blob is begun and waits only for its client. */
+  void dropWhileIdle(Function<SilentNodeWatch.IdleBlob, List<Member>> choice) {
     synchronized (this) {
-      if (failure != null || ending != null) {
+      if (!isOpen() || appended == 0 || !unsettled.isEmpty()) {
         return;
       }
-      dropSilent(reachable);
+      var candidates = Stream.concat(copies.stream().map(Copy::member), spares.stream()).toList();
+      var chosen = choice.apply(new SilentNodeWatch.IdleBlob(holders(), candidates, quorum));
+      if (chosen.isEmpty()) {
+        return;
+      }
+      LOG.debug("blob {}: dropped the replicas of silent nodes", blobId);
+      copies.stream()
+          .filter(copy -> !copy.dropped && chosen.contains(copy.member))
+          .forEach(this::drop);
+      if (!enough(holders())) {
+        lose(new StoreException(Failure.UNAVAILABLE));
+      }
     }
     carryOut();
-    watch(reachable);
   }
 
-  /** A silent node may only be cut off, so its replica stays unless the blob can do without it. */
-  private void dropSilent(Predicate<Member> reachable) {
-    var live = copies.stream().filter(copy -> !copy.dropped).toList();
-    var silent = live.stream().filter(copy -> !reachable.test(copy.member)).toList();
-    var known = Stream.concat(copies.stream().map(Copy::member), spares.stream());
-    if (silent.isEmpty()
-        || silent.size() == live.size()
-        || appended == 0
-        || !unsettled.isEmpty()
-        || !enough(known.filter(reachable).toList())) {
-      return;
-    }
-    LOG.debug("blob {}: dropped the replicas of silent nodes", blobId);
-    silent.forEach(this::drop);
-    if (!enough(copies.stream().filter(copy -> !copy.dropped).map(Copy::member).toList())) {
-      lose(new StoreException(Failure.UNAVAILABLE));
-    }
+  /** The node of each replica that has not been dropped. */
+  private List<Member> holders() {
+    return copies.stream().filter(copy -> !copy.dropped).map(Copy::member).toList();
   }
 
   private void failed(Copy copy, Delivery delivery, Throwable cause) {
@@ -398,8 +387,7 @@ final class ReplicatedBlob implements QuorumWriter {
         && ReplicaFailures.isFull(cause)
         && (ending == null || unsettled.contains(ending))) {
       failAll(ReplicaFailures.error(List.of(cause)));
-    } else if (!ended
-        && !enough(copies.stream().filter(one -> !one.dropped).map(Copy::member).toList())) {
+    } else if (!ended && !enough(holders())) {
       lose(ReplicaFailures.error(causes));
     }
   }
@@ -444,7 +432,7 @@ final class ReplicatedBlob implements QuorumWriter {
   }
 
   private void replace(Member gone, List<Delivery> deliveries) {
-    var others = copies.stream().filter(one -> !one.dropped).map(Copy::member).toList();
+    var others = holders();
     var spare = Placement.standIn(spares, gone, others);
     spares.remove(spare);
     var copy = open(spare);

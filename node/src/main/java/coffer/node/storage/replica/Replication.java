@@ -51,7 +51,7 @@ public record Replication(PieceWriters writers, Stragglers stragglers, MinRedund
     boolean endsEarly = !writers.restoring() && BlobId.parse(blobId).lane() != BlobId.Lane.PACKED;
     var blob = new ReplicatedBlob(blobId, chunks, now, opener, stragglers, endsEarly);
     if (endsEarly && chunks.orElse(0) != 1) {
-      blob.watch(writers::reachable);
+      new SilentNodeWatch(blob, writers::reachable, stragglers.timer()).pollLater();
     }
     return blob;
   }

@@ -54,7 +54,7 @@ final class BusyWritesTest {
         gateway.blobs.begin(REGION, known ? OptionalLong.of(LENGTH) : OptionalLong.empty());
     get(cluster.transfers.append(stalled, 0, sent, LENGTH));
     var other = cluster.transfers.upload(gateway, LENGTH);
-    cluster.transfers.look(StripeIntake.IDLE_LOOKS_MAX - 1);
+    cluster.transfers.look(StripeIntake.IDLE_POLLS_MAX - 1);
     assertFalse(other.isDone());
     cluster.transfers.look(1);
     assertCoded(other);
@@ -67,7 +67,7 @@ final class BusyWritesTest {
   void tricklingClientDelaysOthersByOneLook() {
     var slow = gateway.blobs.begin(REGION, OptionalLong.of(LENGTH));
     get(cluster.transfers.append(slow, 0, LENGTH));
-    cluster.transfers.look(StripeIntake.IDLE_LOOKS_MAX);
+    cluster.transfers.look(StripeIntake.IDLE_POLLS_MAX);
     for (int chunk = 1; chunk < 12; chunk++) {
       var other = cluster.transfers.upload(gateway, 3L * CHUNK);
       cluster.transfers.look(1);
@@ -83,7 +83,7 @@ final class BusyWritesTest {
     var slow = gateway.blobs.begin(REGION, OptionalLong.of(LENGTH));
     get(cluster.transfers.append(slow, 0, 7, LENGTH));
     var _ = cluster.transfers.upload(gateway, LENGTH);
-    cluster.transfers.look(StripeIntake.IDLE_LOOKS_MAX);
+    cluster.transfers.look(StripeIntake.IDLE_POLLS_MAX);
     cluster.node(2).down = true;
     get(
         cluster.transfers.download(
@@ -97,7 +97,7 @@ final class BusyWritesTest {
         Stream.generate(() -> gateway.blobs.begin(REGION, OptionalLong.empty())).limit(3).toList();
     var appends =
         writers.stream().map(writer -> cluster.transfers.append(writer, 0, LENGTH)).toList();
-    cluster.transfers.look(StripeIntake.IDLE_LOOKS_MAX);
+    cluster.transfers.look(StripeIntake.IDLE_POLLS_MAX);
     writers.reversed().forEach(BlobWriter::abandon);
     assertEquals(Failure.UNAVAILABLE, refusal(appends.getLast()).failure());
     assertFalse(cluster.transfers.resources.writing().isContended());

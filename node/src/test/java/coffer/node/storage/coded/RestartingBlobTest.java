@@ -6,6 +6,7 @@ import static coffer.node.storage.coded.Transfers.get;
 import static coffer.node.storage.coded.Transfers.refusal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.peer.placement.PlacedBlob;
 import coffer.node.storage.BlobWriter;
@@ -124,6 +125,60 @@ final class RestartingBlobTest {
     cluster.node(2).silent = true;
     var blob = get(cluster.transfers.upload(writer, chunks, LENGTH));
     get(cluster.transfers.download(cluster.node(1), blob, LENGTH));
+  }
+
+  /** After the pause, the chunks of the stripe go to the spool without reaching the shards. */
+  @ParameterizedTest
+  @CsvSource({
+    "true, 1, 1",
+    "true, 1, 3",
+    "true, 5, 5",
+    "true, 11, 13",
+    "true, 16, 17",
+    "false, 6, 8"
+  })
+  void spooledUploadOutlivesARollingRestart(boolean known, int pausedAt, int chunks) {
+    var writer = spooled(known, pausedAt, chunks);
+    restart(cluster.node(1));
+    writer.pause();
+    restart(cluster.node(2));
+    var blob = get(cluster.transfers.upload(writer, chunks, LENGTH));
+    get(cluster.transfers.download(cluster.node(1), blob, LENGTH));
+    cluster.transfers.assertIdle();
+    assertEquals(List.of(), gateway.disk.violations().messages());
+  }
+
+  @Test
+  void spoolIsReadBackOnlyWithMemoryAndGoesWithItsUpload() {
+    var writer = spooled(true, 11, 13);
+    var memory = cluster.transfers.resources.writing();
+    assertTrue(memory.reserveNow(Long.MAX_VALUE));
+    restart(cluster.node(1));
+    assertTrue(memory.isContended());
+    writer.abandon();
+    memory.release(Long.MAX_VALUE);
+    cluster.transfers.assertIdle();
+    assertEquals(Map.of(), gateway.disk.blobs);
+  }
+
+  private BlobWriter spooled(boolean known, int pausedAt, int chunks) {
+    var writer =
+        gateway.blobs.begin(REGION, known ? OptionalLong.of(LENGTH) : OptionalLong.empty());
+    get(cluster.transfers.append(writer, 0, pausedAt, LENGTH));
+    writer.pause();
+    get(cluster.transfers.append(writer, pausedAt, chunks, LENGTH));
+    assertEquals(0, cluster.transfers.resources.writing().reserved());
+    return writer;
+  }
+
+  /** The node is silent for two polls, and comes back without its unfinished pieces. */
+  private void restart(MemoryCluster.Node node) {
+    node.down = true;
+    node.silent = true;
+    node.disk.open.clear();
+    cluster.transfers.look(2);
+    node.down = false;
+    node.silent = false;
   }
 
   @Test

@@ -80,7 +80,7 @@ public final class Transfers {
   /** Lets every writer look at its nodes and its client so many times. */
   void look(int times) {
     for (int look = 0; look < times; look++) {
-      cluster.pass(CodedBlob.LOOK);
+      cluster.pass(CodedBlob.POLL_INTERVAL);
     }
   }
 

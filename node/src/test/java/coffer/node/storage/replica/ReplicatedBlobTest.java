@@ -107,13 +107,13 @@ final class ReplicatedBlobTest {
   void idleBlobOffersItsRemainsBeforeAllItsNodesHaveRestarted() {
     var blob = blob(3);
     var silent = new ArrayList<Member>();
-    blob.watch(node -> !silent.contains(node));
+    new SilentNodeWatch(blob, node -> !silent.contains(node), timer).pollLater();
     append(blob).join();
     answerAll();
     for (var node : List.of(NODES.getLast(), NODES.getFirst())) {
       assertFalse(blob.remains().toCompletableFuture().isDone());
       silent.add(node);
-      pass(ReplicatedBlob.LOOK);
+      pass(SilentNodeWatch.POLL_INTERVAL);
       silent.clear();
     }
     assertEquals(Future.State.SUCCESS, blob.remains().toCompletableFuture().state());
@@ -122,12 +122,12 @@ final class ReplicatedBlobTest {
   @Test
   void idleBlobKeepsItsReplicasWhileTooFewNodesAnswerForANewOne() {
     var blob = blob(2);
-    blob.watch(NODES.getFirst()::equals);
+    new SilentNodeWatch(blob, NODES.getFirst()::equals, timer).pollLater();
     append(blob).join();
     answerAll();
-    pass(ReplicatedBlob.LOOK);
+    pass(SilentNodeWatch.POLL_INTERVAL);
     assertEquals(Future.State.SUCCESS, append(blob).state());
-    pass(ReplicatedBlob.LOOK);
+    pass(SilentNodeWatch.POLL_INTERVAL);
     assertFalse(alarms.stream().anyMatch(alarm -> alarm.end == blob.remains()));
   }
 
