@@ -19,7 +19,6 @@ import coffer.store.object.Objects.EtagRule;
 import coffer.store.object.Requester;
 import java.nio.ByteBuffer;
 import java.time.Clock;
-import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -183,7 +182,7 @@ final class StreamWriter {
   void discard(Scope scope, Extent.Location location) {
     switch (location) {
       case Extent.Inline inline -> {}
-      case Extent.Blob blob -> blobs.delete(scope, List.of(blob.blobId()));
+      case Extent.Blob blob -> blobs.discard(scope, blob.blobId());
     }
   }
 

@@ -433,6 +433,7 @@ final class ClientServices {
     var access = new LifecycleAccess(settings.clients().strictness(), clock);
     BooleanSupplier held =
         () -> base.hold().inForce() || base.index().diverged() || base.index().isReadOnly();
+    base.blobs().checkDiscards(GroupBlobLists.of(base.index()), housekeeping);
     var collectGarbage =
         Housekeeping.start(
             housekeeping,

@@ -54,6 +54,11 @@ public interface BlobStore {
   /** Deletes all pieces of the blobs on every node that is reachable now. */
   CompletionStage<Void> delete(Scope scope, List<String> blobIds);
 
+  /** Deletes, in the background, a new blob that the index has refused or was never offered. */
+  default void discard(Scope scope, String blobId) {
+    var _ = delete(scope, List.of(blobId));
+  }
+
   /**
    * As {@link #delete}, but only on the nodes that may hold a piece. Each node takes the batches in
    * order and at its own pace, so the caller may go on before this one is done.

@@ -62,6 +62,9 @@ public interface BlobWriter {
         new IllegalArgumentException("not the writer of a shard"));
   }
 
-  /** Cancels the blob; what was written is deleted in the background. */
+  /**
+   * Cancels the blob; what was written is deleted in the background. Once an upload is finished, a
+   * row may name it, and only {@link BlobStore#discard} may delete it.
+   */
   void abandon();
 }

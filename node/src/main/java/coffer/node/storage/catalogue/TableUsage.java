@@ -1,8 +1,9 @@
 package coffer.node.storage.catalogue;
 
 /**
- * How much of a table of packed blobs is still needed. It only guides the choice of tables to
- * compact: the rows of the blobs decide what is kept.
+ * How much of a table of packed blobs is still needed. It guides the choice of tables to compact,
+ * and tells whether a row still refers to a damaged block. The rows of the blobs decide which
+ * readable chunks are kept.
  *
  * @param written the weight of all its chunks; 0 while that is unknown
  * @param live the weight of those that rows refer to

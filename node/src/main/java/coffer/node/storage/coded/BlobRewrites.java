@@ -78,11 +78,16 @@ public final class BlobRewrites {
     }
     return copied
         .thenCompose(_ -> writer.finish())
-        .thenCompose(_ -> confirm(scope, writer))
         .whenComplete(
             (_, failed) -> {
               if (failed != null) {
                 writer.abandon();
+              }
+            })
+        .thenCompose(_ -> confirm(scope, writer))
+        .whenComplete(
+            (_, failed) -> {
+              if (failed != null) {
                 discard(scope, writer.blobId());
               }
             });
@@ -90,7 +95,7 @@ public final class BlobRewrites {
 
   /** Deletes a new blob that no row has taken. */
   public void discard(Scope scope, String blobId) {
-    var _ = store.delete(scope, List.of(blobId));
+    store.discard(scope, blobId);
   }
 
   private CompletionStage<byte[]> agreed(List<Slot> copies, int chunk, long length) {

@@ -2,6 +2,7 @@ package coffer.node.storage.coded;
 
 import coffer.kms.stage.Reason;
 import coffer.node.peer.Member;
+import coffer.node.peer.partition.BlobList;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.PlacedBlob;
@@ -11,6 +12,7 @@ import coffer.node.storage.BlobId;
 import coffer.node.storage.BlobReader;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.BlobWriter;
+import coffer.node.storage.CheckedWriter;
 import coffer.node.storage.DueGarbage;
 import coffer.node.storage.Spool;
 import coffer.node.storage.disk.DamageReports;
@@ -23,8 +25,10 @@ import coffer.node.storage.replica.MinRedundancy;
 import coffer.node.storage.replica.PieceWriters;
 import coffer.node.storage.replica.Pieces;
 import coffer.node.storage.replica.QuorumWriter;
+import coffer.node.storage.replica.QuorumWriter.Flushed;
 import coffer.store.Failure;
 import coffer.store.StoreException;
+import coffer.worker.Workers;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -53,6 +57,7 @@ public final class LayoutBlobStore implements BlobStore {
   private final PieceReader.Parts reads;
   private final GarbageQueues garbage;
   private volatile Optional<Consumer<PlacedBlob>> placements = Optional.empty();
+  private volatile Optional<Discards> discards = Optional.empty();
 
   /**
    * @param files the layouts of blobs that other nodes support
@@ -106,6 +111,12 @@ public final class LayoutBlobStore implements BlobStore {
   }
 
   private BlobWriter begin(ClusterMap map, Scope scope, OptionalLong storedBytes, Coding coding) {
+    return CheckedWriter.ofUpload(
+        newWriter(map, scope, storedBytes, coding), storedBytes, local.violations());
+  }
+
+  private BlobWriter newWriter(
+      ClusterMap map, Scope scope, OptionalLong storedBytes, Coding coding) {
     minimum.require(local, map);
     if (isAlone(map, scope)) {
       return disk.begin(scope, storedBytes);
@@ -117,16 +128,17 @@ public final class LayoutBlobStore implements BlobStore {
         writes.begin(writers, map, scope, newId(map, scope, storedBytes, coding), storedBytes);
     // A single chunk is at hand until the end, and spares take it by themselves.
     if (storedBytes.orElse(Long.MAX_VALUE) <= CHUNK_BYTES && !(first instanceof CodedBlob)) {
-      return reporting(map, scope, first);
+      return reporting(map, scope, writers, first);
     }
     return restarting(
         scope,
-        reporting(map, scope, first),
+        reporting(map, scope, writers, first),
         () -> {
           var now = view.map();
           minimum.require(local, now);
           var blobId = newId(now, scope, storedBytes, coding);
-          return reporting(now, scope, writes.copies(writers, now, scope, blobId, storedBytes));
+          var next = writers.forRestart();
+          return reporting(now, scope, next, writes.copies(next, now, scope, blobId, storedBytes));
         });
   }
 
@@ -135,25 +147,44 @@ public final class LayoutBlobStore implements BlobStore {
     placements = Optional.of(listener);
   }
 
-  private QuorumWriter checked(ClusterMap map, Scope scope, QuorumWriter writer) {
-    return new ReportingWriter(writer, quorumCheck(map, scope, writer));
+  /** Has each blob of a failed write looked up in the list before it is deleted. */
+  public void checkDiscards(BlobList list, Workers workers) {
+    discards = Optional.of(new Discards(this, list, local.violations(), workers));
   }
 
-  /** As {@link #checked}, and then tells the listener where the blob is. */
-  private QuorumWriter reporting(ClusterMap map, Scope scope, QuorumWriter writer) {
+  @Override
+  public void discard(Scope scope, String blobId) {
+    discards.ifPresentOrElse(
+        checked -> checked.add(scope, blobId), () -> BlobStore.super.discard(scope, blobId));
+  }
+
+  /** As {@link #checked}, and tells the listener where the blob is. */
+  private QuorumWriter reporting(
+      ClusterMap map, Scope scope, PieceWriters pieces, QuorumWriter writer) {
+    return checked(
+        map, scope, pieces, writer, flushed -> reportPlacement(scope, writer.blobId(), flushed));
+  }
+
+  /** Checks the quorum before the blob is acknowledged, and protects its pieces from then on. */
+  private QuorumWriter checked(
+      ClusterMap map,
+      Scope scope,
+      PieceWriters pieces,
+      QuorumWriter writer,
+      Consumer<Flushed> report) {
+    var quorum = new QuorumCheck(scope.among(map.members()), minimum.spare(), local.violations());
     return new ReportingWriter(
         writer,
-        quorumCheck(map, scope, writer)
-            .andThen(flushed -> reportPlacement(scope, writer.blobId(), flushed)));
+        flushed -> {
+          quorum.require(writer.blobId(), flushed);
+          report.accept(flushed);
+          pieces
+              .check()
+              .acknowledged(left -> quorum.isDurable(new Flushed(left, flushed.needed())));
+        });
   }
 
-  private Consumer<QuorumWriter.Flushed> quorumCheck(
-      ClusterMap map, Scope scope, QuorumWriter writer) {
-    var check = new QuorumCheck(scope.among(map.members()), minimum.spare(), local.violations());
-    return flushed -> check.require(writer.blobId(), flushed);
-  }
-
-  private void reportPlacement(Scope scope, String blobId, QuorumWriter.Flushed flushed) {
+  private void reportPlacement(Scope scope, String blobId, Flushed flushed) {
     placements.ifPresent(
         listener -> {
           var holders = flushed.holders().stream().map(Member::nodeId).toList();
@@ -175,7 +206,7 @@ public final class LayoutBlobStore implements BlobStore {
 
   private BlobWriter restarting(Scope scope, QuorumWriter first, Supplier<QuorumWriter> again) {
     return new RestartingBlob(
-        first, again, lost -> delete(scope, List.of(lost)), reads.resources().timer());
+        first, again, lost -> discard(scope, lost), reads.resources().timer());
   }
 
   @Override
@@ -185,6 +216,13 @@ public final class LayoutBlobStore implements BlobStore {
 
   @Override
   public BlobWriter restore(Scope scope, String blobId, long storedBytes) {
+    return CheckedWriter.ofUpload(
+        restoringWriter(scope, blobId, storedBytes),
+        OptionalLong.of(storedBytes),
+        local.violations());
+  }
+
+  private BlobWriter restoringWriter(Scope scope, String blobId, long storedBytes) {
     var map = view.map();
     if (isAlone(map, scope)) {
       return disk.restore(scope, blobId, storedBytes);
@@ -193,8 +231,12 @@ public final class LayoutBlobStore implements BlobStore {
     var length = OptionalLong.of(storedBytes);
     return restarting(
         scope,
-        checked(map, scope, writes.begin(writers, map, scope, blobId, length)),
-        () -> checked(map, scope, writes.copies(writers, map, scope, blobId, length)));
+        checked(map, scope, writers, writes.begin(writers, map, scope, blobId, length), _ -> {}),
+        () -> {
+          var next = writers.forRestart();
+          return checked(
+              map, scope, next, writes.copies(next, map, scope, blobId, length), _ -> {});
+        });
   }
 
   private boolean isAlone(ClusterMap map, Scope scope) {

@@ -32,7 +32,7 @@ record QuorumCheck(List<Member> members, int spare, Violations violations) {
     }
   }
 
-  private boolean isDurable(Flushed flushed) {
+  boolean isDurable(Flushed flushed) {
     return flushed.holders().size() >= flushed.needed() + spare
         && (survivesLossOf(Member::nodeId, flushed) || count(Member::nodeId) == 1)
         && (survivesLossOf(Member::zone, flushed) || count(Member::zone) < ZONES_MIN);

@@ -63,6 +63,10 @@
  *       memory ({@code StripeIntake}, {@code StripeMemory}).
  * </ol>
  *
+ * <p>At run time, {@code QuorumCheck} checks the first before each acknowledgement. {@code
+ * AbandonCheck} then keeps the pieces that the blob needs, and {@code Discards} asks the index
+ * before the blob of a failed write is deleted.
+ *
  * <p>Begin with {@link coffer.node.storage.coded.LayoutBlobStore}, then {@code PieceReader} for
  * reads. For writes, {@code CodedWrites} chooses between shards and copies, {@code CodedBlob} lists
  * the states of an upload, {@code ShardLanes} decides when it is durable, and {@code

@@ -281,6 +281,11 @@ final class ChunkDatabase implements AutoCloseable {
     Objects.requireNonNull(log, "the database is not open for writing").sync();
   }
 
+  /** As {@link LogSync#hasSynced}. */
+  boolean hasSynced(long sequence) {
+    return log != null && log.hasSynced(sequence);
+  }
+
   /** As {@link #sync}, but costs nothing if nothing was written. */
   void syncIfWritten() throws IOException, RocksDBException {
     if (log != null && log.hasUnsyncedWrites()) {

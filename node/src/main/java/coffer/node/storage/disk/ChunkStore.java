@@ -46,6 +46,7 @@ final class ChunkStore implements AutoCloseable {
   private final Path folder;
   private final Path pending;
   private final Clock clock;
+  private final Violations violations;
   private final SecureRandom random = new SecureRandom();
   private final AtomicLong fileNumber = new AtomicLong();
   private final FreeSpace freeSpace;
@@ -74,13 +75,14 @@ final class ChunkStore implements AutoCloseable {
     this.folder = folder;
     this.pending = folder.resolve("pending");
     this.clock = clock;
+    this.violations = violations;
     this.freeSpace = FreeSpace.of(folder);
-    this.setup = new StoreContents.Setup(folder, drives, raisesFormat, this::moveSoon);
+    this.setup = new StoreContents.Setup(folder, drives, raisesFormat, this::moveSoon, violations);
     this.setAside = new SetAsideFiles(folder, System::nanoTime);
     this.recovery = new StoreRecovery(this, folder);
     this.contents = openContents(setup, recovery);
     try {
-      this.files = BlobFiles.open(folder.resolve(BLOBS));
+      this.files = BlobFiles.open(folder.resolve(BLOBS), violations);
     } catch (IOException | RuntimeException failed) {
       contents.close();
       throw failed;
@@ -154,14 +156,22 @@ final class ChunkStore implements AutoCloseable {
    * @param replaces whether an incomplete or damaged replica may be present
    */
   OpenBlob begin(BlobId id, OptionalLong storedBytes, boolean replaces) {
-    return switch (id.lane()) {
-      case LARGE -> new LargeBlob(this, id, replaces);
-      case FILE -> new FileBlob(this, id, storedBytes, replaces);
-      case PACKED ->
-          id.isShard()
-              ? new PackedShard(new PackedBlob(this, id, 1))
-              : new PackedBlob(this, id, ChunkLayout.chunksFor(storedBytes.orElseThrow()));
-    };
+    return new CheckedBlob(
+        this,
+        check ->
+            switch (id.lane()) {
+              case LARGE -> new LargeBlob(this, id, replaces, check);
+              case FILE -> new FileBlob(this, id, storedBytes, replaces, check);
+              case PACKED ->
+                  id.isShard()
+                      ? new PackedShard(new PackedBlob(this, id, 1, check))
+                      : new PackedBlob(
+                          this, id, ChunkLayout.chunksFor(storedBytes.orElseThrow()), check);
+            });
+  }
+
+  Violations violations() {
+    return violations;
   }
 
   /** Reads one chunk; fails with {@link Kind#MISSING} if it does not exist. */
@@ -331,7 +341,7 @@ final class ChunkStore implements AutoCloseable {
   void salvage() {
     use(
         db -> {
-          DatabaseSalvage.run(folder, db, setAside, this::requireNotClosing);
+          DatabaseSalvage.run(folder, db, setAside, violations, this::requireNotClosing);
           return db;
         });
   }

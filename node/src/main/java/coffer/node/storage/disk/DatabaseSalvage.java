@@ -4,6 +4,7 @@ import coffer.kms.durable.DurableFile;
 import coffer.node.runtime.Count;
 import coffer.node.runtime.Folders;
 import coffer.node.runtime.mark.Watermark;
+import coffer.node.storage.Violations;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -66,7 +67,11 @@ final class DatabaseSalvage {
    * @param checkCancelled is called between steps, and throws to end the work
    */
   static void run(
-      Path store, ChunkDatabase damaged, SetAsideFiles setAside, Runnable checkCancelled)
+      Path store,
+      ChunkDatabase damaged,
+      SetAsideFiles setAside,
+      Violations violations,
+      Runnable checkCancelled)
       throws IOException, RocksDBException {
     boolean rowsAreCurrent;
     try (var watermark = Watermark.open(store.resolve(LogSync.WATERMARK))) {
@@ -77,8 +82,11 @@ final class DatabaseSalvage {
     try (var target = ChunkDatabase.create(store.resolve(PARTIAL), damaged.drives)) {
       var salvage = new DatabaseSalvage(store, target, setAside, checkCancelled);
       salvage.adoptTables();
-      new RowSalvage(target, salvage.rewritten, setAside, checkCancelled)
-          .restore(Optional.of(damaged).filter(_ -> rowsAreCurrent));
+      var oldRows = Optional.of(damaged).filter(_ -> rowsAreCurrent);
+      new RowSalvage(target, salvage.rewritten, setAside, checkCancelled).restore(oldRows);
+      var check = new SalvageCheck(target, setAside, violations, checkCancelled);
+      check.requireTables(store.resolve(ChunkDatabase.FOLDER));
+      check.requireRows(oldRows);
     }
     rename(store, PARTIAL, SALVAGED);
   }

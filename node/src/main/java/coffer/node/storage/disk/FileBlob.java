@@ -4,7 +4,6 @@ import coffer.node.storage.BlobId;
 import coffer.node.storage.ShardSums;
 import coffer.node.storage.file.NewBlobFile;
 import java.io.IOException;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -16,10 +15,17 @@ final class FileBlob implements OpenBlob {
   private final BlobId id;
   private final OptionalLong storedBytes;
   private final boolean replaces;
+  private final CheckedBlob check;
   private @Nullable NewBlobFile file;
+
+  /** Until its file has the blob's name, a piece with this id is not this writer's to delete. */
+  private boolean named;
+
   private Optional<ShardSums> shards = Optional.empty();
 
-  FileBlob(ChunkStore store, BlobId id, OptionalLong storedBytes, boolean replaces) {
+  FileBlob(
+      ChunkStore store, BlobId id, OptionalLong storedBytes, boolean replaces, CheckedBlob check) {
+    this.check = check;
     this.store = store;
     this.id = id;
     this.storedBytes = storedBytes;
@@ -69,7 +75,9 @@ final class FileBlob implements OpenBlob {
         db -> {
           if (file != null) {
             var whole = file.complete(shards);
+            check.flushed(file.flushedBytes());
             store.shelved().change(db, id, () -> store.files().name(whole, id));
+            named = true;
           }
           return id;
         });
@@ -78,7 +86,6 @@ final class FileBlob implements OpenBlob {
   @Override
   public void abandon() {
     if (file == null) {
-      // Nothing was written, so a piece with this id is not this writer's to delete.
       return;
     }
     // Close it first: the store may be closed already.
@@ -87,8 +94,8 @@ final class FileBlob implements OpenBlob {
     } catch (IOException ignored) {
       // The folder of unfinished files is emptied at start.
     }
-    if (!replaces) {
-      store.delete(List.of(id));
+    if (named && !replaces) {
+      check.deleteAbandoned();
     }
   }
 }

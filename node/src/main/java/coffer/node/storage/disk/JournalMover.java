@@ -162,7 +162,7 @@ final class JournalMover implements AutoCloseable {
     var lost = move.lost();
     packed.pace().inSteps(move.blobs(), some -> packed.settle(db, number, some, lost));
     db.sync();
-    checks.beforeRetiring(packed, number);
+    checks.beforeRetiring(db, packed, number);
     var unreadable = packed.unreadableFile(number);
     if (unreadable.isPresent()) {
       setAside.add(unreadable.get());

@@ -150,16 +150,6 @@ final class JournaledBlob {
     return files.clone();
   }
 
-  /**
-   * The last position written: once that is durable, the whole blob is. Null when it is in a table.
-   */
-  @Nullable Place last() {
-    return Arrays.stream(places)
-        .filter(Objects::nonNull)
-        .reduce((earlier, later) -> later)
-        .orElse(null);
-  }
-
   boolean isWhole() {
     return state == State.WHOLE && allThere();
   }

@@ -23,15 +23,23 @@ final class LargeBlob implements OpenBlob {
   private final BlobId id;
   private final boolean replaces;
   private final List<Path> complete = new ArrayList<>();
+  private final CheckedBlob check;
   private int appended;
+
+  /** The bytes of the chunks in the open file, in the complete ones, and in the database. */
+  private long openBytes;
+
+  private long completeBytes;
+  private long ingestedBytes;
   private int inFile;
   private @Nullable SstFileWriter writer;
   private @Nullable Path file;
 
-  /** Until something is written, a piece with this id is not this writer's to delete. */
-  private boolean begun;
+  /** Until a file is ingested, a piece with this id is not this writer's to delete. */
+  private boolean ingesting;
 
-  LargeBlob(ChunkStore store, BlobId id, boolean replaces) {
+  LargeBlob(ChunkStore store, BlobId id, boolean replaces, CheckedBlob check) {
+    this.check = check;
     this.store = store;
     this.id = id;
     this.replaces = replaces;
@@ -56,6 +64,7 @@ final class LargeBlob implements OpenBlob {
           return id;
         });
     appended++;
+    openBytes += value.length;
     inFile++;
   }
 
@@ -77,9 +86,11 @@ final class LargeBlob implements OpenBlob {
       completeFile();
     }
     if (replaces) {
+      check.flushed(completeBytes);
       store.delete(List.of(id));
       ingest();
     }
+    check.flushed(ingestedBytes);
   }
 
   @Override
@@ -88,15 +99,15 @@ final class LargeBlob implements OpenBlob {
     closeFile();
     complete.forEach(TableFiles::remove);
     complete.clear();
-    if (begun && !replaces) {
-      store.delete(List.of(id));
+    if (ingesting && !replaces) {
+      check.deleteAbandoned();
     }
   }
 
   private SstFileWriter openFile(ChunkDatabase db) throws RocksDBException {
     var path = store.nextPendingFile();
     var opened = new SstFileWriter(store.largeTables(db), db.tableOptions);
-    begun = true;
+
     writer = opened;
     file = path;
     opened.open(path.toString());
@@ -113,6 +124,8 @@ final class LargeBlob implements OpenBlob {
           }
           open.finish();
           complete.add(path);
+          completeBytes += openBytes;
+          openBytes = 0;
           return id;
         });
     file = null;
@@ -129,7 +142,9 @@ final class LargeBlob implements OpenBlob {
     }
     store.write(
         db -> {
+          ingesting = true;
           store.shelved().change(db, id, () -> db.ingest(db.tables, complete));
+          ingestedBytes = completeBytes;
           return id;
         });
     complete.forEach(TableFiles::remove);

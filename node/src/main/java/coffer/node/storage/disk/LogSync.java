@@ -52,6 +52,11 @@ final class LogSync implements AutoCloseable {
     lengths.save();
   }
 
+  /** Whether all writes up to this sequence number are durable. */
+  boolean hasSynced(long sequence) {
+    return watermark.sequence() >= sequence;
+  }
+
   boolean hasUnsyncedWrites() {
     return db.rocks.getLatestSequenceNumber() > watermark.sequence();
   }

@@ -4,7 +4,8 @@ import coffer.node.storage.BlobId;
 import coffer.node.storage.ShardSums;
 
 /** A blob that is being written, by one thread at a time. Blocks. */
-sealed interface OpenBlob permits PackedBlob, PackedShard, IncomingBlob, LargeBlob, FileBlob {
+sealed interface OpenBlob
+    permits CheckedBlob, PackedBlob, PackedShard, IncomingBlob, LargeBlob, FileBlob {
 
   BlobId id();
 

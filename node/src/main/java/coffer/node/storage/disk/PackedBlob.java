@@ -3,7 +3,10 @@ package coffer.node.storage.disk;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
+import coffer.node.storage.journal.Place;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,12 +17,19 @@ final class PackedBlob implements OpenBlob {
   private final ChunkStore store;
 
   private final JournaledBlob blob;
-  private int appended;
+  private final CheckedBlob check;
+
+  /** The journal's record of each chunk so far, even if that has been moved to a table since. */
+  private final List<Place> records = new ArrayList<>();
+
+  /** The bytes at the end of the last record that are not part of the piece. */
+  private int trailerBytes;
 
   /** The journal of its first chunk. */
   private @Nullable PackedBlobs journal;
 
-  PackedBlob(ChunkStore store, BlobId id, int chunks) {
+  PackedBlob(ChunkStore store, BlobId id, int chunks, CheckedBlob check) {
+    this.check = check;
     this.store = store;
 
     this.blob = new JournaledBlob(id, chunks);
@@ -32,23 +42,28 @@ final class PackedBlob implements OpenBlob {
 
   @Override
   public void append(byte[] bytes, int length) {
-    if (appended == blob.chunks()) {
+    if (records.size() == blob.chunks()) {
       throw new IllegalStateException("more chunks than announced");
     }
     store.requireRoom(length);
 
-    store.write(
-        db -> {
-          journal().append(db, blob, appended, bytes, length);
-          return blob;
-        });
-    appended++;
+    records.add(store.write(db -> journal().append(db, blob, records.size(), bytes, length)));
+  }
+
+  /** Appends the only chunk of a shard, whose sums follow its cell. */
+  void appendShard(byte[] cellAndSums, int cellBytes) {
+    trailerBytes = cellAndSums.length - cellBytes;
+    append(cellAndSums, cellAndSums.length);
   }
 
   @Override
   public boolean finishIfFree() {
     requireAll();
-    return store.write(db -> journal().finishIfFree(blob));
+    boolean finished = store.write(db -> journal().finishIfFree(blob, records.getLast()));
+    if (finished) {
+      checkFlushed();
+    }
+    return finished;
   }
 
   @Override
@@ -56,9 +71,14 @@ final class PackedBlob implements OpenBlob {
     requireAll();
     store.write(
         db -> {
-          journal().finish(blob);
+          journal().finish(blob, records.getLast());
           return blob;
         });
+    checkFlushed();
+  }
+
+  private void checkFlushed() {
+    check.flushed(Objects.requireNonNull(journal).flushedBytes(records) - trailerBytes);
   }
 
   /** What was appended before a recovery may never have reached the disk. */
@@ -72,9 +92,9 @@ final class PackedBlob implements OpenBlob {
   }
 
   private void requireAll() {
-    if (appended != blob.chunks()) {
+    if (records.size() != blob.chunks()) {
       throw new IllegalStateException(
-          "blob finished after " + appended + " of " + blob.chunks() + " chunks");
+          "blob finished after " + records.size() + " of " + blob.chunks() + " chunks");
     }
   }
 
@@ -83,7 +103,7 @@ final class PackedBlob implements OpenBlob {
     // Until the first chunk is in the journal, the store has an earlier replica, if any, which is
     // not this writer's to delete.
     if (blob.isBegun()) {
-      store.delete(List.of(blob.id()));
+      check.deleteAbandoned();
     }
   }
 }

@@ -50,6 +50,8 @@ final class PackedBlobs implements AutoCloseable {
   /** Bytes deleted since the last compaction; unknown at start, so the maximum is assumed. */
   private long deletedBytes = COMPACTED_BYTES_MAX;
 
+  private volatile long lastMove;
+
   /**
    * @param folder of the journal
    * @param onFull called when a journal file has become full
@@ -104,17 +106,18 @@ final class PackedBlobs implements AutoCloseable {
   }
 
   /**
-   * Appends a chunk.
+   * Appends a chunk, and returns the position of its record.
    *
    * @throws ChunkStoreException {@link Kind#MISSING} when the blob was deleted since its first
    *     chunk, {@link Kind#BUSY} when too many files wait to be moved
    */
-  void append(ChunkDatabase db, JournaledBlob blob, int chunk, byte[] bytes, int length)
+  Place append(ChunkDatabase db, JournaledBlob blob, int chunk, byte[] bytes, int length)
       throws IOException {
     room.await();
     var head = JournaledBlob.head(blob.id(), chunk, blob.chunks());
-    journal.append(head, bytes, length, place -> placed(db, blob, chunk, place));
+    var record = journal.append(head, bytes, length, place -> placed(db, blob, chunk, place));
     requireNotDeleted(blob);
+    return record;
   }
 
   private synchronized void placed(ChunkDatabase db, JournaledBlob blob, int chunk, Place place) {
@@ -142,27 +145,33 @@ final class PackedBlobs implements AutoCloseable {
     }
   }
 
-  /** Makes the blob durable and complete. */
-  void finish(JournaledBlob blob) throws IOException {
-    var last = last(blob);
-    if (last != null) {
-      journal.flush(last);
-    }
+  /**
+   * Makes the blob durable and complete.
+   *
+   * @param last the record of its last chunk. It is flushed even if the chunk is in a table by now,
+   *     because the row that points there may not be durable yet.
+   */
+  void finish(JournaledBlob blob, Place last) throws IOException {
+    journal.flush(last);
     setWhole(blob);
   }
 
   /** As {@link #finish}, but returns false instead of waiting for another thread's sync. */
-  boolean finishIfFree(JournaledBlob blob) throws IOException {
-    var last = last(blob);
-    if (last != null && !journal.flushIfFree(last)) {
+  boolean finishIfFree(JournaledBlob blob, Place last) throws IOException {
+    if (!journal.flushIfFree(last)) {
       return false;
     }
     setWhole(blob);
     return true;
   }
 
-  private synchronized @Nullable Place last(JournaledBlob blob) {
-    return blob.last();
+  /** The length of the chunks in those of the records that a power cut cannot take any more. */
+  long flushedBytes(List<Place> records) {
+    long bytes = 0;
+    for (var record : records) {
+      bytes += journal.wasFlushed(record) ? record.bodyBytes() : 0;
+    }
+    return bytes;
   }
 
   private synchronized void setWhole(JournaledBlob blob) {
@@ -348,7 +357,7 @@ final class PackedBlobs implements AutoCloseable {
         rows.put(id, blob.rowAfter(number, lost));
       }
     }
-    PackedRows.put(db, rows);
+    putMoved(db, rows);
     rows.forEach(
         (id, row) -> {
           var blob = Objects.requireNonNull(journaled.get(id));
@@ -359,6 +368,16 @@ final class PackedBlobs implements AutoCloseable {
             journaled.put(blob, row.entry(id));
           }
         });
+  }
+
+  private void putMoved(ChunkDatabase db, Map<BlobId, PackedRow> rows) throws RocksDBException {
+    PackedRows.put(db, rows);
+    lastMove = db.rocks.getLatestSequenceNumber();
+  }
+
+  /** RocksDB's sequence number after the last change that pointed a row to another table. */
+  long lastMove() {
+    return lastMove;
   }
 
   /** As {@link Journal#hasFailed}. */
@@ -402,7 +421,7 @@ final class PackedBlobs implements AutoCloseable {
         rows.put(blob, row.moved(copy.getKey().number(), copy.getValue(), number));
       }
     }
-    PackedRows.put(db, rows);
+    putMoved(db, rows);
   }
 
   /** Whether enough was deleted since the last compaction to look for garbage. */

@@ -81,7 +81,7 @@ final class PackedShard implements OpenBlob {
       throw new ChunkStoreException(Kind.DAMAGED, "shard " + id() + " does not have its checksum");
     }
     System.arraycopy(sums.bytes(), 0, chunk, length, chunk.length - length);
-    packed.append(chunk, chunk.length);
+    packed.appendShard(chunk, length);
     chunk = null;
     written = true;
   }

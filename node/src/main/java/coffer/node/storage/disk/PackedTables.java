@@ -172,6 +172,14 @@ final class PackedTables {
     return sizes;
   }
 
+  /** The files of a table. Needs memory for each table. */
+  static List<Path> filesOf(ChunkDatabase db, long table) {
+    return db.filesOf(db.gathered)
+        .filter(file -> ChunkLayout.tableOf(file.smallestKey()) == table)
+        .map(file -> Path.of(file.path(), file.fileName()))
+        .toList();
+  }
+
   /** A visitor of the keys of a table, in order. */
   interface Keys {
     void chunk(Chunk chunk) throws RocksDBException;

@@ -31,11 +31,12 @@ final class SetAsideFiles {
   private static final Logger LOG = LoggerFactory.getLogger(SetAsideFiles.class);
 
   static final String FOLDER = "set-aside";
-  private static final Duration RETENTION = Duration.ofDays(30);
+  static final Duration RETENTION = Duration.ofDays(30);
   private static final Backoff RETRIES = new Backoff(Duration.ofSeconds(2), Duration.ofDays(1));
 
   private final Path folder;
   private final LongSupplier nanoTime;
+  private final SetAsideCheck check;
   private final RetrySchedule schedule = new RetrySchedule(RETRIES);
 
   /**
@@ -47,16 +48,12 @@ final class SetAsideFiles {
   SetAsideFiles(Path store, LongSupplier nanoTime) {
     this.folder = store.resolve(FOLDER);
     this.nanoTime = nanoTime;
+    this.check = new SetAsideCheck(nanoTime);
   }
 
   /** Keeps a hard link to the file. Any thread may call it. */
   void add(Path file) throws IOException {
-    // Each new database numbers its tables from the start.
-    var link =
-        folder.resolve(
-            isTable(file)
-                ? Files.getAttribute(file, "unix:ino") + ".sst"
-                : String.valueOf(file.getFileName()));
+    var link = linkTo(file);
     DurableFile.createFolders(folder);
     if (!Files.exists(link)) {
       damagedSinceNanos.remove(link);
@@ -64,6 +61,18 @@ final class SetAsideFiles {
     }
     DurableFile.forceFolder(folder);
     schedule.reset();
+  }
+
+  boolean contains(Path file) throws IOException {
+    return Files.exists(linkTo(file));
+  }
+
+  /** Tables are named by their inodes, because each new database numbers them from the start. */
+  private Path linkTo(Path file) throws IOException {
+    return folder.resolve(
+        isTable(file)
+            ? Files.getAttribute(file, "unix:ino") + ".sst"
+            : String.valueOf(file.getFileName()));
   }
 
   /** Tries the files again if it is time to. Blocks. */
@@ -103,10 +112,10 @@ final class SetAsideFiles {
       }
       LOG.info(
           "{} is readable again, and gave back {}", file, Count.of(restoration.blobs, "piece"));
-      return restoration.complete;
+      return restoration.complete && check.isRestored(file, store);
     } catch (IOException | RocksDBException failed) {
       LOG.debug("{} is still damaged: {}", file, Reason.of(failed));
-      return isExpired(file);
+      return isExpired(file) && check.mayExpire(file, store);
     } finally {
       if (restoration.blobs > 0) {
         store.recovery().piecesChanged();
@@ -114,7 +123,7 @@ final class SetAsideFiles {
     }
   }
 
-  private static boolean isTable(Path file) {
+  static boolean isTable(Path file) {
     return file.toString().endsWith(".sst");
   }
 
@@ -149,7 +158,7 @@ final class SetAsideFiles {
         complete = false;
         return;
       }
-      var blob = new PackedBlob(store, chunk.blob(), 1);
+      var blob = new CheckedBlob(store, check -> new PackedBlob(store, chunk.blob(), 1, check));
       blob.append(bytes, bytes.length);
       blob.finish();
       blobs++;

@@ -14,24 +14,26 @@ import org.rocksdb.RocksDBException;
 record SharedFileChecks(Violations violations) {
 
   /**
-   * Fails if a blob would still be read from a journal file.
+   * Fails if a blob would still be read from a journal file, now or after a power cut.
    *
    * @throws ChunkStoreException {@link Kind#BUSY}, because the drive has no fault
    */
-  void beforeRetiring(PackedBlobs packed, long file) {
+  void beforeRetiring(ChunkDatabase db, PackedBlobs packed, long file) {
+    var name = "journal file " + file;
     var left = packed.chunksIn(file).keySet().stream().findAny();
-    if (left.isPresent()) {
-      report("journal file " + file, left.get());
-      throw new ChunkStoreException(Kind.BUSY, "journal file " + file + " is still needed");
+    left.ifPresent(chunk -> report(name, chunk));
+    if (left.isPresent() || !areMovesDurable(db, packed, name)) {
+      throw new ChunkStoreException(Kind.BUSY, name + " is still needed");
     }
   }
 
   /**
-   * Returns whether no row points to a table any more.
+   * Returns whether no row points to a table any more, nor would after a power cut.
    *
    * @param chunks those that were alive in it before its compaction
    */
-  boolean mayDrop(ChunkDatabase db, long table, Collection<PackedTables.Chunk> chunks)
+  boolean mayDrop(
+      ChunkDatabase db, PackedBlobs packed, long table, Collection<PackedTables.Chunk> chunks)
       throws RocksDBException {
     for (var chunk : chunks) {
       var row = PackedRows.find(db, chunk.blob());
@@ -40,7 +42,18 @@ record SharedFileChecks(Violations violations) {
         return false;
       }
     }
-    return true;
+    return areMovesDurable(db, packed, "table " + table);
+  }
+
+  private boolean areMovesDurable(ChunkDatabase db, PackedBlobs packed, String file) {
+    if (db.hasSynced(packed.lastMove())) {
+      return true;
+    }
+    var _ =
+        violations.report(
+            Invariant.SHARED_FILE_IS_REPLACED,
+            file + " would be deleted before the new rows of its blobs are flushed");
+    return false;
   }
 
   private void report(String file, PackedTables.Chunk chunk) {

@@ -1,8 +1,12 @@
 package coffer.node.storage.disk;
 
 import coffer.kms.durable.DurableFile;
+import coffer.kms.stage.Reason;
 import coffer.node.runtime.Folders;
+import coffer.node.storage.Invariant;
+import coffer.node.storage.Violations;
 import coffer.node.storage.journal.OpenMode;
+import coffer.node.storage.journal.UnreadRecordException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +19,8 @@ record StoreContents(OpenMode mode, ChunkDatabase database, PackedBlobs packed)
    * @param raisesFormat as in {@link StoreFormat#open}
    * @param onFull called when a journal file has become full
    */
-  record Setup(Path folder, int drives, boolean raisesFormat, Runnable onFull) {}
+  record Setup(
+      Path folder, int drives, boolean raisesFormat, Runnable onFull, Violations violations) {}
 
   static StoreContents open(Setup setup, OpenMode mode) throws IOException, RocksDBException {
     var folder = setup.folder();
@@ -38,6 +43,9 @@ record StoreContents(OpenMode mode, ChunkDatabase database, PackedBlobs packed)
           new PackedBlobs(folder.resolve("journal"), database, setup.onFull(), mode));
     } catch (IOException | RocksDBException | RuntimeException failed) {
       database.close();
+      if (failed instanceof UnreadRecordException) {
+        var _ = setup.violations().report(Invariant.LEFTOVER_IS_UNFINISHED, Reason.of(failed));
+      }
       throw failed;
     }
   }

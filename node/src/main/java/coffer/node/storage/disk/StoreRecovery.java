@@ -9,6 +9,7 @@ import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
 import coffer.node.storage.RetrySchedule;
 import coffer.node.storage.journal.OpenMode;
+import coffer.node.storage.journal.UnreadRecordException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,13 +64,15 @@ final class StoreRecovery {
   }
 
   /**
-   * Whether a failure to open a store is the disk's doing, and not that of permissions or a lock.
+   * Whether a store that has failed to open for writing is to be opened for reading. It is not if
+   * permissions or a lock are the cause.
    */
   static boolean isFault(Exception failure) {
     return DiskErrors.isIoError(failure)
         || DiskErrors.isWriteProtected(failure)
         || DiskErrors.isFull(failure)
-        || isDamage(failure);
+        || isDamage(failure)
+        || failure instanceof UnreadRecordException;
   }
 
   private static boolean isDamage(Exception failure) {

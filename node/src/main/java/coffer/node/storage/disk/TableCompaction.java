@@ -2,6 +2,7 @@ package coffer.node.storage.disk;
 
 import coffer.kms.stage.Reason;
 import coffer.node.storage.ChunkStoreException;
+import coffer.node.storage.catalogue.TableUsage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
@@ -51,11 +53,15 @@ final class TableCompaction {
   /** Whether room was scarce when the search began. */
   private boolean thorough;
 
-  /**
-   * Tables that stay: those with damaged bytes, since reads must report the damage, and those that
-   * have failed their check.
-   */
+  /** The tables that stay because they have failed their check. */
   private final Set<Long> kept = new HashSet<>();
+
+  /**
+   * The tables in which a live chunk cannot be read, each with its live weight at that time. Such a
+   * table stays, since reads must report the damage and a read error can pass. It is tried again
+   * when one of its blobs has been repaired or deleted.
+   */
+  private final Map<Long, Long> damaged = new HashMap<>();
 
   TableCompaction(PackedBlobs blobs, SharedFileChecks checks) {
     this.checks = checks;
@@ -107,7 +113,7 @@ final class TableCompaction {
       return false;
     }
     copy(db, pending, List.of(table));
-    return !kept.contains(table);
+    return !kept.contains(table) && !damaged.containsKey(table);
   }
 
   private void search(ChunkDatabase db) throws RocksDBException {
@@ -121,6 +127,7 @@ final class TableCompaction {
     }
     sizes.keySet().removeAll(blobs.pinned());
     sizes.keySet().removeAll(kept);
+    sizes.keySet().removeIf(table -> Objects.equals(damaged.get(table), live.get(table)));
     chosen.addAll(choose(sizes, live, thorough ? SCARCE_LIVE_SHARE_MAX : LIVE_SHARE_MAX));
   }
 
@@ -178,7 +185,7 @@ final class TableCompaction {
     db.sync();
     for (var source : readable.entrySet()) {
       long table = source.getKey();
-      if (checks.mayDrop(db, table, source.getValue())) {
+      if (checks.mayDrop(db, blobs, table, source.getValue())) {
         PackedTables.drop(db, table);
         db.catalogue().dropped(table);
       } else {
@@ -215,10 +222,11 @@ final class TableCompaction {
     return body == null ? null : into.clear().put(body).flip();
   }
 
-  /** The chunks in a table that rows refer to; null when it is damaged. */
+  /** The chunks in a table that rows refer to; null when one of them cannot be read. */
   private @Nullable List<PackedTables.Chunk> alive(ChunkDatabase db, long table)
       throws RocksDBException {
     var alive = new ArrayList<PackedTables.Chunk>();
+    boolean isNews = damaged.remove(table) == null;
     try {
       PackedTables.visit(
           db,
@@ -234,9 +242,46 @@ final class TableCompaction {
       if (!ChunkStoreException.isDamage(failed)) {
         throw failed;
       }
-      LOG.error("table {} is damaged and will not be compacted: {}", table, Reason.of(failed));
-      kept.add(table);
-      return null;
+      if (isNews) {
+        LOG.error("table {} is damaged: {}", table, Reason.of(failed));
+      }
+      return aliveDespiteDamage(db, table);
+    }
+  }
+
+  /**
+   * The keys in a damaged block are unknown. But the catalogue knows the weight of all chunks that
+   * rows refer to, so if the readable ones weigh as much, no row refers to that block any more. The
+   * weight is read first, because deletions can only lower it meanwhile.
+   */
+  private @Nullable List<PackedTables.Chunk> aliveDespiteDamage(ChunkDatabase db, long table)
+      throws RocksDBException {
+    long live = db.catalogue().usage(table).live();
+    var weights = new HashMap<PackedTables.Chunk, Long>();
+    try {
+      for (var file : live == 0 ? List.<Path>of() : PackedTables.filesOf(db, table)) {
+        ChunkTable.visitRemains(
+            file, (key, _) -> weigh(db, table, ChunkLayout.packedChunk(key), weights));
+      }
+    } catch (IOException | RocksDBException failed) {
+      LOG.debug("cannot read what is left of table {}: {}", table, Reason.of(failed));
+    }
+    if (weights.values().stream().mapToLong(Long::longValue).sum() == live) {
+      return List.copyOf(weights.keySet());
+    }
+    damaged.put(table, live);
+    return null;
+  }
+
+  private static void weigh(
+      ChunkDatabase db, long table, PackedTables.Chunk chunk, Map<PackedTables.Chunk, Long> weights)
+      throws RocksDBException {
+    var row = PackedRows.find(db, chunk.blob());
+    if (row != null
+        && row.file(chunk.number()) == table
+        && PackedTables.read(db, table, chunk.blob(), chunk.number(), ChunkReading.VERIFIED)
+            != null) {
+      weights.put(chunk, (long) TableUsage.weight(row.bytesOf(chunk.number())));
     }
   }
 }

@@ -35,7 +35,7 @@
  *       sender does ({@code IncomingBlob}, W5k).
  *   <li>A journal file or a shared table is dropped only when the table and the rows that replace
  *       it are durable ({@code JournalMover}, {@code TableCompaction}, W5h). A compaction keeps a
- *       table that it cannot read in full.
+ *       table while a row refers to a chunk that it cannot read.
  *   <li>Blob files, journal records and the tables of chunks name their blobs. Rows and the
  *       catalogue can be derived from them, so damage to these costs no piece ({@code
  *       DatabaseSalvage}, W5).
@@ -51,7 +51,9 @@
  *       FreeSpace}, W5c). Neither that reserve nor a full queue refuses a deletion.
  * </ol>
  *
- * <p>{@code SharedFileChecks} checks the third again before each deletion of such a file.
+ * <p>These are checked again at run time: the first and second by {@code CheckedBlob}, the third by
+ * {@code SharedFileChecks}, the fourth by {@code SalvageCheck}, and the seventh by {@code
+ * SetAsideCheck}.
  *
  * <p>A deletion is not flushed. After a crash the piece may be back, and the quarantine deletes it
  * again. Reads for clients skip the checksums of files and journal records, because the caller

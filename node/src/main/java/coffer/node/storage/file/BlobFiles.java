@@ -7,8 +7,10 @@ import coffer.node.storage.BlobId;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
+import coffer.node.storage.Invariant;
 import coffer.node.storage.ShardSums;
 import coffer.node.storage.StoredRange;
+import coffer.node.storage.Violations;
 import coffer.node.storage.file.BlobFooter.Form;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -71,11 +73,11 @@ public final class BlobFiles {
   }
 
   /** Opens the folder, which may be absent, and completes or deletes what a crash left in it. */
-  public static BlobFiles open(Path folder) throws IOException {
+  public static BlobFiles open(Path folder, Violations violations) throws IOException {
     var files = new BlobFiles(folder);
     for (var left : files.prepared.left()) {
       try {
-        files.completeOrDelete(left);
+        files.completeOrDelete(left, violations);
       } catch (IOException failed) {
         if (!DiskErrors.isIoError(failed)
             && !DiskErrors.isWriteProtected(failed)
@@ -88,10 +90,18 @@ public final class BlobFiles {
     return files;
   }
 
-  private void completeOrDelete(Path left) throws IOException {
-    var blob = Files.size(left) == 0 ? Optional.<BlobId>empty() : whole(left);
+  private void completeOrDelete(Path left, Violations violations) throws IOException {
+    boolean isEmpty = Files.size(left) == 0;
+    var blob = isEmpty ? Optional.<BlobId>empty() : whole(left);
     if (blob.isEmpty()) {
-      Files.delete(left);
+      if (isEmpty || !LeftoverCheck.isFinished(left)) {
+        Files.delete(left);
+      } else {
+        var _ =
+            violations.report(
+                Invariant.LEFTOVER_IS_UNFINISHED,
+                left + " would be deleted as unfinished, but has all its checksums");
+      }
       return;
     }
     LOG.info("blob {} was finished just before a crash", blob.get());

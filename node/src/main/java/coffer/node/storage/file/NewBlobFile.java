@@ -36,6 +36,9 @@ public final class NewBlobFile implements AutoCloseable {
   private int restBytes;
   private long written;
 
+  /** The length that the file had when it was last flushed. */
+  private long flushedLength;
+
   /** The part that the kernel has been asked to write. */
   private long begun;
 
@@ -157,14 +160,24 @@ public final class NewBlobFile implements AutoCloseable {
     if (mode == WriteMode.DIRECT) {
       try (var cached = WriteMode.CACHED.open(path)) {
         write(cached, end, 1);
-        cached.force(false);
+        flush(cached);
       }
     } else {
       write(channel, end, 1);
-      channel.force(false);
+      flush(channel);
     }
     channel.close();
     return path;
+  }
+
+  private void flush(FileChannel through) throws IOException {
+    through.force(false);
+    flushedLength = written;
+  }
+
+  /** The length of the chunks that a reader would find in what has been flushed. */
+  public long flushedBytes() {
+    return Math.max(0, flushedLength - BlobFooter.Form.of(blob).bytesIn(flushedLength));
   }
 
   /** Deletes the file, unless it was finished. */

@@ -131,6 +131,11 @@ public final class Journal implements AutoCloseable {
         watermark == null || watermark.sequence() == 0 ? Long.MAX_VALUE : watermark.sequence();
     int acknowledged = Math.clamp(mark - sequence(number, 0), 0, Integer.MAX_VALUE);
     boolean hasEnd = file.visit(limits.bodyBytesMax(), acknowledged, replay::record);
+    // Whatever follows the end is lost when the file is retired, which an opening to read never
+    // does.
+    if (!hasEnd && mode != OpenMode.READ && file.continuesAtEnd()) {
+      throw new UnreadRecordException(file.path(), file.end());
+    }
     if (!hasEnd && file.end() < acknowledged && mark != Long.MAX_VALUE) {
       LOG.error(
           "{} is damaged from byte {} on; any chunks there are lost", file.path(), file.end());
@@ -139,7 +144,7 @@ public final class Journal implements AutoCloseable {
     }
     if (mode == OpenMode.WRITE) {
       // Records that were replayed must also survive the next power cut.
-      file.force();
+      file.flush();
     }
   }
 
@@ -207,15 +212,16 @@ public final class Journal implements AutoCloseable {
   }
 
   /**
-   * Appends a record, which is durable only after {@link #flush}.
+   * Appends a record, which is durable only after {@link #flush}, and returns its position.
    *
    * @param head at most 255 bytes
    * @param body its first {@code length} bytes are consumed before this returns
    * @param placed receives the position before the file can be {@link #full}; must not block
    */
-  public void append(byte[] head, byte[] body, int length, Consumer<Place> placed)
+  public Place append(byte[] head, byte[] body, int length, Consumer<Place> placed)
       throws IOException {
     boolean full = false;
+    Place place;
     synchronized (this) {
       if (failed) {
         throw new IOException("the journal has failed to sync");
@@ -227,13 +233,14 @@ public final class Journal implements AutoCloseable {
         next();
         full = true;
       }
-      var place = current().append(buffer, head, body, length);
+      place = current().append(buffer, head, body, length);
       currentRecords++;
       placed.accept(place);
     }
     if (full) {
       onFull.run();
     }
+    return place;
   }
 
   /**
@@ -350,6 +357,15 @@ public final class Journal implements AutoCloseable {
     }
   }
 
+  /**
+   * Whether the record's own file was flushed after it was written, or has been retired. This does
+   * not use the watermark, by which {@link #flush} decides, and so can check that decision.
+   */
+  public boolean wasFlushed(Place place) {
+    var file = files.get(place.file());
+    return file == null || file.flushedEnd() >= place.end();
+  }
+
   private boolean isDurable(Place place) {
     return watermark().sequence() >= sequence(place.file(), place.end());
   }
@@ -374,7 +390,7 @@ public final class Journal implements AutoCloseable {
     }
     try {
       for (var file : written) {
-        file.force();
+        file.flush();
       }
       watermark().advance(end);
     } catch (IOException unflushable) {

@@ -47,7 +47,8 @@ final class JournalFile implements AutoCloseable {
   private final long number;
   private final Path path;
   private final FileChannel channel;
-  private int end;
+  private volatile int end;
+  private volatile int flushedEnd;
   private volatile boolean hadReadError;
 
   private JournalFile(long number, Path path, FileChannel channel) {
@@ -134,7 +135,7 @@ final class JournalFile implements AutoCloseable {
   /** Appends the end mark. */
   void appendEnd(ByteBuffer buffer) throws IOException {
     write(buffer, END, new byte[0], new byte[0], 0);
-    end += PREFIX_BYTES;
+    end = Math.addExact(end, PREFIX_BYTES);
   }
 
   private void write(ByteBuffer buffer, byte kind, byte[] head, byte[] body, int length)
@@ -151,8 +152,45 @@ final class JournalFile implements AutoCloseable {
   }
 
   /** Syncs the file: appended records survive a power cut. */
-  void force() throws IOException {
+  void flush() throws IOException {
+    int written = end;
+    force();
+    flushedEnd = written;
+  }
+
+  private void force() throws IOException {
     channel.force(false);
+  }
+
+  /** The end of the last record that was written before a successful {@link #flush}. */
+  int flushedEnd() {
+    return flushedEnd;
+  }
+
+  /**
+   * Whether the bytes at which {@link #visit} has stopped begin with their own checksum and this
+   * file's number. It reads them again, without the code and the limits of the visit. False if the
+   * disk has failed any read, because a second attempt may succeed where the first did not.
+   */
+  boolean continuesAtEnd() throws IOException {
+    long rest = channel.size() - end - PREFIX_BYTES;
+    if (rest < 0 || hadReadError) {
+      return false;
+    }
+    var prefix = ByteBuffer.allocate(PREFIX_BYTES);
+    fillReadable(prefix, end);
+    long length = Byte.toUnsignedLong(prefix.get(5)) + Integer.toUnsignedLong(prefix.getInt(16));
+    if (prefix.getLong(8) != number || length > rest) {
+      return false;
+    }
+    var crc = new CRC32C();
+    crc.update(prefix.position(Integer.BYTES));
+    for (long at = 0; at < length; at += SEARCH_BYTES) {
+      var part = ByteBuffer.allocate((int) Math.min(SEARCH_BYTES, length - at));
+      fillReadable(part, (long) end + PREFIX_BYTES + at);
+      crc.update(part.flip());
+    }
+    return prefix.getInt(0) == (int) crc.getValue();
   }
 
   /** Reads a record's body without verifying it; null when the file is closed. */

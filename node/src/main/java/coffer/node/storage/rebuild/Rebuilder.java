@@ -5,6 +5,7 @@ import coffer.node.peer.placement.PieceId;
 import coffer.node.runtime.pace.Throttle;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.BlobWriter;
+import coffer.node.storage.CheckedWriter;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ShardSums;
 import coffer.node.storage.disk.LocalBlobs;
@@ -135,8 +136,10 @@ public final class Rebuilder {
     var retries = new ConcurrentLinkedQueue<Attempt>();
     for (var job : jobs) {
       var reads = new SourceReads(pieces, damaged);
-      // The length of a packed blob matters to nothing.
-      long length = PieceId.isCodable(job.pieces().getFirst().blobId()) ? lengthOf(job) : 0;
+      // Only coding needs a length that the index does not know. A source of another length than
+      // the index records is not used.
+      long length =
+          PieceId.isCodable(job.pieces().getFirst().blobId()) ? lengthOf(job) : job.storedBytes();
       var blob = BlobChunks.open(reads, job.sources(), length, coders).join();
       new Attempt(job, blob, Recipe.of(job.pieces(), blob, coders), outcomes, retries)
           .start(window);
@@ -179,6 +182,18 @@ public final class Rebuilder {
     drain(window, retries);
     awaitClosed(job.pieces());
     return outcome.join();
+  }
+
+  /**
+   * Writes a copy again whose file has a damaged footer. Its chunks are read unchecked, and are
+   * kept only if what is left of the footer proves them. Blocks.
+   *
+   * @param storedBytes the blob's length according to the index
+   */
+  public Outcome rescue(PieceId.Copy own, long storedBytes) throws InterruptedException {
+    var outcome = new CopyRescue(local, throttle).attempt(own, storedBytes);
+    awaitClosed(List.of(own));
+    return outcome;
   }
 
   /** Waits for the attempts in the window, and makes those that follow from their failures. */
@@ -267,9 +282,7 @@ public final class Rebuilder {
       var written = CompletableFuture.completedFuture(0L);
       try {
         local.requireRoom(job.pieceBytes());
-        var length = OptionalLong.of(recipe.pieceBytes());
-        job.pieces()
-            .forEach(piece -> writers.add(local.replace(piece.text(), length, job.surplus())));
+        job.pieces().forEach(piece -> writers.add(replace(piece, recipe)));
         for (int step = 0; step < recipe.steps() && !written.isCompletedExceptionally(); step++) {
           written = start(recipe, step, written, window);
         }
@@ -287,6 +300,13 @@ public final class Rebuilder {
                     fail(failed);
                     return null;
                   }));
+    }
+
+    private BlobWriter replace(PieceId piece, Recipe recipe) {
+      return CheckedWriter.ofReplacement(
+          local.replace(piece.text(), OptionalLong.of(recipe.pieceBytes()), job.surplus()),
+          job.storedBytes() > 0 ? OptionalLong.of(job.pieceBytes()) : OptionalLong.empty(),
+          local.violations());
     }
 
     private CompletableFuture<Long> start(

@@ -23,7 +23,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The last resort for a damaged shard of a blob that has none to spare. Damage to a file's footer
  * or padding fails the checksums, but loses no data, so the shard is built again with the help of
- * its own file ({@link Rebuilder#rescue}). Safe for use by several threads.
+ * its own file ({@link Rebuilder#rescue}). So is a copy with a damaged footer, if the blob has no
+ * other source. Safe for use by several threads.
  */
 final class ShardRescue {
   private static final Logger LOG = LoggerFactory.getLogger(ShardRescue.class);
@@ -53,16 +54,33 @@ final class ShardRescue {
   List<PieceId> attempt(Located found) throws InterruptedException {
     var lacking = new ArrayList<PieceId>();
     for (var piece : found.blob().pieces()) {
-      if (!(piece instanceof PieceId.Shard shard && rescue(shard, found.sources()))) {
+      boolean rescued =
+          switch (piece) {
+            case PieceId.Shard shard -> rescue(shard, found.sources());
+            case PieceId.Copy copy -> rescue(copy, found);
+          };
+      if (!rescued) {
         lacking.add(piece);
       }
     }
     return lacking;
   }
 
+  private boolean isDue(PieceId piece) {
+    return BlobId.parse(piece.text()).lane() == BlobId.Lane.FILE
+        && !clock.instant().isBefore(retryAt.getOrDefault(piece, Instant.MIN));
+  }
+
+  private boolean rescue(PieceId.Copy copy, Located found) throws InterruptedException {
+    if (!isDue(copy) || Stock.of(found.sources()).readable() || !hasFile(copy)) {
+      return false;
+    }
+    long storedBytes = found.blob().storedBytes();
+    return storedBytes > 0 && isBuilt(copy, rebuilder.rescue(copy, storedBytes));
+  }
+
   private boolean rescue(PieceId.Shard shard, List<Source> sources) throws InterruptedException {
-    if (BlobId.parse(shard.text()).lane() != BlobId.Lane.FILE
-        || clock.instant().isBefore(retryAt.getOrDefault(shard, Instant.MIN))) {
+    if (!isDue(shard)) {
       return false;
     }
     var own = new Source(node.view().self(), shard, 0, 0);
@@ -87,28 +105,28 @@ final class ShardRescue {
     return node.local().held(List.of(shard.text())).toCompletableFuture().join()[0] > 0;
   }
 
-  private boolean hasFile(PieceId.Shard shard) {
+  private boolean hasFile(PieceId piece) {
     return node.local()
-        .readRange(shard.text(), FIRST_BYTE)
+        .readRange(piece.text(), FIRST_BYTE)
         .handle((_, failed) -> failed == null)
         .toCompletableFuture()
         .join();
   }
 
-  private boolean isBuilt(PieceId.Shard shard, Rebuilder.Outcome outcome) {
+  private boolean isBuilt(PieceId piece, Rebuilder.Outcome outcome) {
     return switch (outcome) {
       case Rebuilder.Built(long bytes) -> {
-        LOG.info("rebuilt shard {} from its own file", shard.text());
-        outcomes.built(shard, bytes);
+        LOG.info("rebuilt piece {} from its own file", piece.text());
+        outcomes.built(piece, bytes);
         yield true;
       }
       case Rebuilder.Failed(var cause, var _) -> {
-        LOG.debug("cannot rescue shard {}: {}", shard.text(), Reason.of(cause));
+        LOG.debug("cannot rescue piece {}: {}", piece.text(), Reason.of(cause));
         if (cause instanceof WrongRebuildException || Pieces.isGone(cause)) {
           if (retryAt.size() >= REMEMBERED_MAX) {
             retryAt.clear();
           }
-          retryAt.put(shard, clock.instant().plus(RETRY_PAUSE));
+          retryAt.put(piece, clock.instant().plus(RETRY_PAUSE));
         }
         yield false;
       }

@@ -6,7 +6,7 @@ import coffer.node.storage.disk.LocalBlobs;
 import java.util.concurrent.CompletionStage;
 
 /** The writer of one copy or shard. A stage succeeds only if all before it have. */
-public sealed interface PieceWriter permits PieceWriter.Local, RemotePiece {
+public sealed interface PieceWriter permits PieceWriter.Local, RemotePiece, AbandonCheck.Watched {
 
   /** Writes a chunk, and finishes the blob if it is the last. */
   CompletionStage<Void> write(int chunk, byte[] bytes, int length, boolean last);

@@ -11,7 +11,7 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The writers of pieces on any node, this one or another.
+ * The writers of one blob's pieces on any node, this one or another.
  *
  * @param restoring whether the pieces may exist already; they then stay, whatever the writer does
  * @param timed the request for whose timeline the writes count, if any
@@ -21,17 +21,27 @@ public record PieceWriters(
     ChunkCalls calls,
     Member self,
     boolean restoring,
-    @Nullable RequestScope timed) {
+    @Nullable RequestScope timed,
+    AbandonCheck check) {
   /** The writers for the current thread's request. */
   public PieceWriters(LocalBlobs local, ChunkCalls calls, Member self, boolean restoring) {
-    this(local, calls, self, restoring, Timeline.scope());
+    this(local, calls, self, restoring, Timeline.scope(), new AbandonCheck(local.violations()));
+  }
+
+  /** The writers for a blob that takes the place of this one, in the same request. */
+  public PieceWriters forRestart() {
+    return new PieceWriters(
+        local, calls, self, restoring, timed, new AbandonCheck(local.violations()));
   }
 
   /**
    * @param storedBytes the length of the piece, if known
    */
   public PieceWriter open(Member node, PieceId piece, OptionalLong storedBytes) {
-    var id = piece.text();
+    return check.watch(node, piece.text(), unchecked(node, piece.text(), storedBytes));
+  }
+
+  private PieceWriter unchecked(Member node, String id, OptionalLong storedBytes) {
     if (!Placement.same(node, self)) {
       return new RemotePiece(calls.within(timed), node, id, storedBytes);
     }

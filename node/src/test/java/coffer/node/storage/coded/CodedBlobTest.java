@@ -232,7 +232,9 @@ final class CodedBlobTest {
     for (boolean down : List.of(false, true)) {
       cluster.node(2).down = down;
       var writer = gateway.blobs.begin(REGION, OptionalLong.of(STRIPE));
-      var blob = get(cluster.transfers.upload(writer, STRIPE));
+      get(cluster.transfers.append(writer, 0, (int) (STRIPE / CHUNK), STRIPE));
+      var blob = writer.blobId();
+      assertEquals(down ? 2 : 9, down ? cluster.copies(blob) : cluster.shards(blob));
       writer.abandon();
       assertEquals(Set.of(), cluster.held(blob));
     }

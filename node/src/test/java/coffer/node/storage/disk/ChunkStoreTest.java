@@ -250,7 +250,8 @@ final class ChunkStoreTest {
     assertEquals(
         Kind.CLOSED, assertThrows(ChunkStoreException.class, () -> store.read(blob, 0)).kind());
     assertEquals(Kind.CLOSED, assertThrows(ChunkStoreException.class, open::finish).kind());
-    assertEquals(Kind.CLOSED, assertThrows(ChunkStoreException.class, open::abandon).kind());
+    open.abandon();
+    assertArrayEquals(new String[0], folder.resolve("pending").toFile().list());
   }
 
   private Path table() throws IOException {

@@ -264,6 +264,7 @@ final class DamagedStoreTest {
     var listed = StoreFolders.blobs(store);
     spared.forEach(blob -> assertEquals(1, listed.get(blob)));
     assertEquals(listed.size(), store.catalogue().totals().blobs());
+    assertEquals(List.of(), store.violations().messages());
   }
 
   private static boolean isMaintained(ChunkStore store) {

@@ -41,7 +41,7 @@ final class DiskQueueTest {
   private static DiskTask.Append firstChunk(Priority priority) {
     var stream =
         new WriteStream(
-            new FileBlob(null, BLOB, OptionalLong.empty(), false), priority, new HashSet<>());
+            new FileBlob(null, BLOB, OptionalLong.empty(), false, null), priority, new HashSet<>());
     return new DiskTask.Append(stream, new byte[1], 1);
   }
 

@@ -1,14 +1,21 @@
 package coffer.node.storage.disk;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.storage.BlobId;
+import coffer.node.storage.ChunkStoreException;
+import coffer.node.storage.ChunkStoreException.Kind;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +24,8 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that deleted blobs leave the files that they share with others. */
 final class ErasedBlobsTest {
@@ -44,6 +53,41 @@ final class ErasedBlobsTest {
     try (var store = ChunkStore.open(folder, Clock.systemUTC())) {
       IntStream.range(2, 10)
           .forEach(seed -> assertArrayEquals(bytes(seed), store.read(blobs.get(seed), 0)));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void damagedTableGoesOnceItsDamagedBlobIsDeletedOrRepaired(boolean repaired) throws IOException {
+    try (var store = ChunkStore.open(folder, Clock.systemUTC())) {
+      StoreFolders.await(() -> store.catalogue().complete());
+      var blobs = IntStream.range(0, 5).mapToObj(seed -> write(store, seed)).toList();
+      assertTrue(store.eraseDeleted());
+      var table = store.use(db -> PackedTables.filesOf(db, 1)).getFirst();
+      var wanted = new String(bytes(2), StandardCharsets.ISO_8859_1);
+      int offset = Files.readString(table, StandardCharsets.ISO_8859_1).indexOf(wanted);
+      try (var file = FileChannel.open(table, StandardOpenOption.WRITE)) {
+        file.write(ByteBuffer.allocate(100), offset + 1000);
+      }
+      store.delete(List.of(blobs.getFirst()));
+      assertFalse(store.eraseDeleted());
+      assertEquals(
+          Kind.DAMAGED,
+          assertThrows(ChunkStoreException.class, () -> store.read(blobs.get(2), 0)).kind());
+
+      if (repaired) {
+        var again = store.begin(blobs.get(2), OptionalLong.of(bytes(2).length), true);
+        again.append(bytes(2), bytes(2).length);
+        again.finish();
+      } else {
+        store.delete(List.of(blobs.get(2)));
+      }
+      assertTrue(store.eraseDeleted());
+      StoreFolders.await(() -> Files.notExists(table));
+      for (int seed : repaired ? List.of(1, 2, 3, 4) : List.of(1, 3, 4)) {
+        assertArrayEquals(bytes(seed), store.read(blobs.get(seed), 0));
+      }
+      assertEquals(List.of(), store.violations().messages());
     }
   }
 

@@ -3,7 +3,9 @@ package coffer.node.storage.disk;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.runtime.Folders;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.BlobId.Lane;
 import coffer.node.storage.ChunkStoreException;
@@ -95,7 +97,10 @@ final class FileBlobTest {
     store.close();
     assertEquals(Kind.CLOSED, failure(() -> store.read(blob, 0)));
     assertEquals(Kind.CLOSED, failure(unfinished::finish));
-    assertEquals(Kind.CLOSED, failure(unfinished::abandon));
+    unfinished.abandon();
+    assertTrue(
+        Folders.list(folder.resolve("blobs/new")).stream()
+            .allMatch(file -> file.toFile().length() == 0));
   }
 
   private static Kind failure(org.junit.jupiter.api.function.Executable call) {

@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -67,16 +68,59 @@ final class PackedBlobsTest {
       var place = store.packed().journaled.get(chunks.getFirst().blob()).place(0);
       var ofJournal = new SharedFileChecks(new Violations());
       assertThrows(
-          ChunkStoreException.class, () -> ofJournal.beforeRetiring(store.packed(), place.file()));
+          ChunkStoreException.class,
+          () ->
+              store.use(
+                  db -> {
+                    ofJournal.beforeRetiring(db, store.packed(), place.file());
+                    return db;
+                  }));
 
       assertTrue(store.eraseDeleted());
       var ofTable = new SharedFileChecks(new Violations());
-      boolean mayDrop = store.use(db -> ofTable.mayDrop(db, place.file(), chunks));
+      boolean mayDrop = store.use(db -> ofTable.mayDrop(db, store.packed(), place.file(), chunks));
       assertFalse(mayDrop);
 
       for (var failed : List.of(ofJournal, ofTable)) {
         assertEquals(List.of(Invariant.SHARED_FILE_IS_REPLACED), failed.violations().invariants());
       }
+    }
+  }
+
+  @Test
+  void journalFileStaysUntilTheRowsOfItsBlobsAreFlushed() {
+    try (var store = open()) {
+      await(() -> store.catalogue().complete());
+      var blob = write(store, 1, 1).keySet().iterator().next();
+      long file = store.packed().journaled.get(blob).place(0).file();
+      var early = new SharedFileChecks(new Violations());
+      store.use(
+          db -> {
+            store.packed().settle(db, file, List.of(blob), Set.of());
+            assertThrows(
+                ChunkStoreException.class, () -> early.beforeRetiring(db, store.packed(), file));
+            db.sync();
+            new SharedFileChecks(violations).beforeRetiring(db, store.packed(), file);
+            return db;
+          });
+      assertEquals(List.of(Invariant.SHARED_FILE_IS_REPLACED), early.violations().invariants());
+    }
+  }
+
+  @Test
+  void chunkIsFlushedInTheJournalAlthoughItHasJustBeenMoved() {
+    try (var store = open()) {
+      var blob = begin(store, 1);
+      blob.append(bytes(0), CHUNK);
+      var record = store.packed().journaled.get(blob.id()).place(0);
+      store.use(
+          db -> {
+            store.packed().settle(db, record.file(), List.of(blob.id()), Set.of());
+            return db;
+          });
+      assertEquals(0, store.packed().flushedBytes(List.of(record)));
+      blob.finish();
+      assertEquals(CHUNK, store.packed().flushedBytes(List.of(record)));
     }
   }
 

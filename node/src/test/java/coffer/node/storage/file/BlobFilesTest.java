@@ -14,6 +14,8 @@ import coffer.node.storage.BlobId.Lane;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
+import coffer.node.storage.Invariant;
+import coffer.node.storage.Violations;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -32,6 +34,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -49,10 +52,34 @@ final class BlobFilesTest {
 
   @TempDir Path folder;
   private BlobFiles files;
+  private final Violations violations = new Violations();
 
   @BeforeEach
   void open() throws IOException {
-    files = BlobFiles.open(folder.resolve("blobs"));
+    files = BlobFiles.open(folder.resolve("blobs"), violations);
+  }
+
+  @AfterEach
+  void crashesAndDamageViolateNothing() {
+    assertEquals(List.of(), violations.messages());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2 * CHUNK + 5})
+  void finishedFileWhoseFooterIsNotUnderstoodIsKept(int length) throws IOException {
+    var blob = write(newId(), random(length), WriteMode.CACHED);
+    var bytes = ByteBuffer.wrap(Files.readAllBytes(file(blob)));
+    Files.delete(file(blob));
+    int last = bytes.limit() - Integer.BYTES;
+    bytes.put(last - 1, (byte) 9);
+    var footer = Arrays.copyOfRange(bytes.array(), length, last);
+    bytes.putInt(last, BlobFooter.sum(footer, footer.length));
+    var left = Files.write(folder.resolve("blobs/new/left"), bytes.array());
+
+    var found = new Violations();
+    BlobFiles.open(folder.resolve("blobs"), found);
+    assertEquals(List.of(Invariant.LEFTOVER_IS_UNFINISHED), found.invariants());
+    assertTrue(Files.exists(left));
   }
 
   @ParameterizedTest

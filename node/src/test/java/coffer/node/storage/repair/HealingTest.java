@@ -35,7 +35,7 @@ final class HealingTest {
   @Test
   void wipedDiskIsRestored() {
     for (int number = 0; number < 30; number++) {
-      rows.add(write(100 + number));
+      cluster.repair.addRow(write(100 + number), 100 + number);
     }
     var wiped = cluster.nodes.get(3);
     var before = Map.copyOf(wiped.disk.blobs);
