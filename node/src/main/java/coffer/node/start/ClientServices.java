@@ -433,7 +433,7 @@ final class ClientServices {
     var access = new LifecycleAccess(settings.clients().strictness(), clock);
     BooleanSupplier held =
         () -> base.hold().inForce() || base.index().diverged() || base.index().isReadOnly();
-    base.blobs().checkDiscards(GroupBlobLists.of(base.index()), housekeeping);
+    base.blobs().checkDiscards(GroupBlobLists.of(base.index()), base.workers());
     var collectGarbage =
         Housekeeping.start(
             housekeeping,
