@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.node.peer.placement.PlacedBlob;
 import coffer.node.storage.BlobWriter;
 import coffer.node.storage.MemoryCluster;
+import coffer.node.storage.replica.ChunkHandler;
 import coffer.store.Failure;
 import java.util.ArrayList;
 import java.util.List;
@@ -176,6 +177,11 @@ final class RestartingBlobTest {
     node.down = true;
     node.silent = true;
     node.disk.open.clear();
+    node.handlers.replaceAll(
+        (_, old) ->
+            old instanceof ChunkHandler
+                ? new ChunkHandler(node.disk, (_, _) -> {}, cluster.time::nanoTime, 64 << 20)
+                : old);
     cluster.transfers.look(2);
     node.down = false;
     node.silent = false;
