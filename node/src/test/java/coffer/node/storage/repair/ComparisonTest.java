@@ -110,6 +110,7 @@ final class ComparisonTest {
       chunks.add(new byte[number < 5 ? BlobStore.CHUNK_BYTES : 7]);
       chunks.getLast()[0] = number;
     }
+    cluster.repair.addRow(blob, 5L * BlobStore.CHUNK_BYTES + 7);
     cluster.nodes.forEach(any -> any.disk.blobs.put(blob, chunks));
     node.disk.blobs.clear();
     cluster.nodes.get(1).disk.damaged.add(blob);
