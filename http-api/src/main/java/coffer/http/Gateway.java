@@ -3,7 +3,6 @@ package coffer.http;
 import coffer.audit.Audit;
 import coffer.http.admin.S3Delegation;
 import coffer.http.auth.Authentication;
-import coffer.http.auth.Caller;
 import coffer.http.auth.S3Call;
 import coffer.http.auth.sigv4.SigV4Verifier;
 import coffer.http.batch.JobGateway;
@@ -47,6 +46,7 @@ import coffer.kms.stage.Step;
 import coffer.leniency.Leniency;
 import coffer.leniency.Strictness;
 import coffer.metrics.Metrics;
+import coffer.policy.Principal;
 import coffer.store.accesspoint.FileSystems;
 import coffer.store.acl.ObjectOwnership;
 import coffer.store.bucket.Buckets;
@@ -369,7 +369,7 @@ public final class Gateway {
   }
 
   private CompletionStage<S3Response> website(S3Request request, WebsitePage page) {
-    request.connection().admit(false);
+    request.connection().admit(Principal.ANONYMOUS);
     return crossOrigin.withCorsHeaders(
         request,
         responses.respond(
@@ -410,7 +410,7 @@ public final class Gateway {
       var signature = Span.begin(Step.AUTH);
       call = withoutEmptyAcl(authentication.authenticate(request));
       signature.end();
-      dependencies.load().admit(request, !(call.caller() instanceof Caller.Anonymous));
+      dependencies.load().admit(request, call.caller().principal());
       var service = call.service();
       route = files.find(call.request()).orElseGet(() -> router.route(call.request(), service));
     } catch (RuntimeException failure) {

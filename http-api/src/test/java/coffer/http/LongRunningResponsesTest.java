@@ -15,6 +15,7 @@ import coffer.http.server.TrustedProxies;
 import coffer.http.wire.Connection;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
+import coffer.policy.Principal;
 import coffer.store.text.XmlWriter;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -142,7 +143,7 @@ final class LongRunningResponsesTest {
           bind(
               system,
               request -> {
-                request.connection().admit(true);
+                request.connection().admit(Principal.root("111111111111"));
                 request
                     .entity()
                     .bytes()

@@ -68,7 +68,7 @@ public final class AdminEndpoint {
 
   private CompletionStage<S3Response> answer(S3Call call, byte[] body) {
     var request = call.request();
-    request.connection().admit(true);
+    request.connection().admit(call.caller().principal());
     var agent = request.headers().first("user-agent").orElse("");
     var caller =
         new AdminCaller(

@@ -97,7 +97,7 @@ public final class ControlEndpoint {
   /** Authenticates and performs a call, and records its outcome. */
   public CompletionStage<S3Response> handle(Found found, S3Request request) {
     var call = authentication.authenticate(request);
-    request.connection().admit(!(call.caller() instanceof Caller.Anonymous));
+    request.connection().admit(call.caller().principal());
     requireAccount(call);
     var operation = found.operation();
     boolean directory = BucketNames.isAccessPoint(found.subject());

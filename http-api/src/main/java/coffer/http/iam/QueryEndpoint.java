@@ -95,7 +95,7 @@ public final class QueryEndpoint {
           iam.operation(form.action())
               .orElseThrow(() -> new IamException(Code.InvalidAction, unknown(form)));
       var caller = authentication.authenticate(request, Set.of("iam"), body).caller();
-      request.connection().admit(true);
+      request.connection().admit(caller.principal());
       var call = new StsCall(caller, request, form.parameters());
       return respond(
           form,
@@ -112,7 +112,7 @@ public final class QueryEndpoint {
       form.require(CALLER_IDENTITY, STS_VERSION);
     }
     var caller = authentication.authenticate(request, Set.of("sts"), body).caller();
-    request.connection().admit(true);
+    request.connection().admit(caller.principal());
     if (operation.isEmpty()) {
       return CompletableFuture.completedFuture(
           new StsAnswer(request).callerIdentity(caller.principal()));

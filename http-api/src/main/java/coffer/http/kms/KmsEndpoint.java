@@ -53,7 +53,7 @@ public final class KmsEndpoint {
         .thenCompose(
             body -> {
               var caller = authentication.authenticate(request, SERVICES, body).caller();
-              request.connection().admit(true);
+              request.connection().admit(caller.principal());
               var origin =
                   new KmsCallListener.Origin(
                       request.remoteAddress(),

@@ -1,6 +1,7 @@
 package coffer.http.server;
 
 import coffer.http.server.socket.Acceptor;
+import coffer.http.server.socket.SocketAbort;
 import coffer.http.server.socket.SocketStage;
 import coffer.kms.stage.Timeouts;
 import java.net.InetSocketAddress;
@@ -115,7 +116,10 @@ final class ConnectionLayers implements Acceptor.Handler {
   @Override
   public CompletionStage<Void> serve(InetSocketAddress client, SocketStage socket) {
     var session = tls.map(socket::secure).orElse(TLSPlacebo$.MODULE$::dummySession);
-    var attributes = cancellation.and(new HttpAttributes.RemoteAddress(client));
+    var attributes =
+        cancellation
+            .and(new HttpAttributes.RemoteAddress(client))
+            .and(new SocketAbort(socket::abort));
     var responses = new OutgoingResponses(traffic, socket.window());
     socket.reportTo(responses);
     layers(responses)

@@ -4,6 +4,7 @@ import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.http.server.socket.SendWindow;
 import coffer.http.wire.Connection;
+import coffer.policy.Principal;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,10 +22,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The registry of open connections, which closes the least useful ones when the server approaches
@@ -36,13 +40,16 @@ import org.jspecify.annotations.Nullable;
  * are closed. Anonymous requests are served on at most three quarters of the limit. Authenticated
  * connections are closed only when idle, longest idle first, as clients expect of HTTP servers. If
  * all are busy, a sixteenth of the limit is reserved for health checks and metrics, which need no
- * admission, and other requests fail with SlowDown.
+ * admission, and other requests fail with SlowDown. But an account with few connections gets one at
+ * the expense of the account with the most, see {@link ConnectionLoans}.
  *
  * <p>Admitting a request costs one look-up. All connections are checked every 100 ms while the
  * server is crowded, every two seconds while there are unauthenticated connections, and otherwise
  * not at all. Thread-safe.
  */
 final class ConnectionRegistry {
+  private static final Logger LOG = LoggerFactory.getLogger(ConnectionRegistry.class);
+
   /** The same as the time limit for receiving a request head. */
   private static final Duration SILENCE_MAX = Duration.ofSeconds(20);
 
@@ -59,6 +66,7 @@ final class ConnectionRegistry {
   private static final int REGULAR_CHECK_MS = 2_000;
 
   private final int connectionsMax;
+  private final ConnectionLoans loans;
   private final LongSupplier nanoTime;
   private final BooleanSupplier busy;
   private final Executor soon;
@@ -71,6 +79,11 @@ final class ConnectionRegistry {
   interface Peer {
     /** Closes the connection immediately. */
     void abort();
+
+    /** As {@link #abort}, even if the client has closed its side and only downloads. */
+    default void reset(String reason) {
+      abort();
+    }
 
     /** Closes the connection after pending output has been written. */
     void close();
@@ -109,6 +122,7 @@ final class ConnectionRegistry {
       Executor later) {
     this.busy = busy;
     this.connectionsMax = connectionsMax;
+    this.loans = new ConnectionLoans(reserved() / 2);
     this.nanoTime = nanoTime;
     this.soon = soon;
     this.later = later;
@@ -122,6 +136,10 @@ final class ConnectionRegistry {
     private volatile long since = nanoTime.getAsLong();
     private volatile long idleSince = since;
     private volatile boolean authenticated;
+
+    /** The account of the last signed request; all anonymous callers count as one. */
+    private volatile String account = Principal.ANONYMOUS.account();
+
     private volatile boolean active;
     private volatile boolean reading;
     private volatile boolean lost;
@@ -139,9 +157,10 @@ final class ConnectionRegistry {
     }
 
     @Override
-    public void admit(boolean signed) {
+    public void admit(Principal caller) {
+      boolean signed = isSigned(caller);
       if (!authenticated) {
-        if (isFull(signed)) {
+        if (!findsPlace(caller)) {
           refused = true;
           throw new S3Exception(
               S3Error.SlowDown,
@@ -153,6 +172,9 @@ final class ConnectionRegistry {
                       RETRY_SECONDS_MIN + ThreadLocalRandom.current().nextInt(RETRY_SECONDS_MIN))));
         }
         authenticated = signed;
+      }
+      if (authenticated == signed && !account.equals(caller.account())) {
+        account = caller.account();
       }
       active = true;
     }
@@ -192,11 +214,11 @@ final class ConnectionRegistry {
     Connection forwarded() {
       return new Connection() {
         @Override
-        public void admit(boolean signed) {
-          if (!signed) {
+        public void admit(Principal caller) {
+          if (!isSigned(caller)) {
             authenticated = false;
           }
-          TrackedConnection.this.admit(signed);
+          TrackedConnection.this.admit(caller);
         }
 
         @Override
@@ -241,6 +263,11 @@ final class ConnectionRegistry {
       return refused;
     }
 
+    /** Whether the connection should end with the response that is ready. Ask once for each. */
+    boolean endsWithResponse() {
+      return refused || (active && loans.takesBack(account));
+    }
+
     /** The peer's IP address. */
     String address() {
       return address;
@@ -269,6 +296,10 @@ final class ConnectionRegistry {
 
     private boolean isInUse() {
       return active || responsesUnsent.get() > 0;
+    }
+
+    private boolean holdsPlace() {
+      return authenticated || isInUse();
     }
 
     /** Called when the response to the last request is ready to be sent. */
@@ -350,14 +381,51 @@ final class ConnectionRegistry {
         public void close() {}
       };
 
-  private boolean isFull(boolean signed) {
-    return signed
-        ? atLeast(
-            connectionsMax - reserved(),
-            connection -> connection.authenticated || connection.isInUse())
-        : atLeast(
-            connectionsMax * 3 / 4,
-            connection -> !connection.authenticated && connection.isInUse());
+  private static boolean isSigned(Principal caller) {
+    return caller.type() != Principal.Type.ANONYMOUS;
+  }
+
+  /** Iterates over the connections only if there are enough to reach a limit. */
+  private boolean findsPlace(Principal caller) {
+    boolean signed = isSigned(caller);
+    int anonymousMax = connectionsMax * 3 / 4;
+    if (connections.size() < (signed ? places() : anonymousMax)) {
+      return true;
+    }
+    int holders = 0;
+    int anonymous = 0;
+    for (var connection : connections.values()) {
+      if (connection.holdsPlace()) {
+        holders++;
+        anonymous += connection.authenticated ? 0 : 1;
+      }
+    }
+    return (signed || anonymous < anonymousMax)
+        && (holders < places() || borrows(caller, holders - places()));
+  }
+
+  private boolean borrows(Principal caller, int excess) {
+    var held = holdersByAccount();
+    int own = held.getOrDefault(caller.account(), List.of()).size();
+    int largest = held.values().stream().mapToInt(List::size).max().orElse(0);
+    return loans.lend(isSigned(caller), own, largest, excess, nanoTime.getAsLong());
+  }
+
+  private Map<String, List<TrackedConnection>> holdersByAccount() {
+    return connections.values().stream()
+        .filter(TrackedConnection::holdsPlace)
+        .collect(Collectors.groupingBy(connection -> connection.account));
+  }
+
+  /** The number of reserved places that admitted connections hold; negative if others are free. */
+  private int excess() {
+    return (int) connections.values().stream().filter(TrackedConnection::holdsPlace).count()
+        - places();
+  }
+
+  /** The number of connections that are not reserved. */
+  private int places() {
+    return connectionsMax - reserved();
   }
 
   /**
@@ -387,6 +455,7 @@ final class ConnectionRegistry {
               () -> {
                 scheduled.set(false);
                 closeExcess();
+                collectLoans();
                 if (crowded() || atLeast(1, connection -> !connection.authenticated)) {
                   scheduleCheck();
                 }
@@ -438,6 +507,53 @@ final class ConnectionRegistry {
         }
       }
     }
+  }
+
+  /** Takes the places that were lent from the account with the most connections. */
+  private synchronized void collectLoans() {
+    long now = nanoTime.getAsLong();
+    var debt = loans.review(excess(), now);
+    if (debt.owed() == 0) {
+      loans.endRecall();
+      return;
+    }
+    holdersByAccount().entrySet().stream()
+        .max(Comparator.comparingInt(account -> account.getValue().size()))
+        .ifPresent(largest -> collect(debt, largest.getKey(), largest.getValue(), now));
+  }
+
+  private void collect(
+      ConnectionLoans.Debt debt, String account, List<TrackedConnection> held, long now) {
+    // The rest is left to the next check, by which another account may be the largest.
+    int wanted = Math.min(debt.owed(), held.size() / 2);
+    int taken = 0;
+    for (var connection : held) {
+      boolean idle = !connection.isInUse() && now - connection.idleSince >= GRACE.toNanos();
+      if (taken < wanted && idle && !connection.reprieve(now)) {
+        connections.remove(connection.client, connection);
+        connection.peer.close();
+        taken++;
+      }
+    }
+    // The newest connections have the least work to lose.
+    var cut =
+        held.stream()
+            .filter(TrackedConnection::isInUse)
+            .sorted(Comparator.comparingLong(connection -> now - connection.since))
+            .limit(Math.max(0, Math.min(debt.overdue(), wanted) - taken))
+            .toList();
+    for (var connection : cut) {
+      connections.remove(connection.client, connection);
+      connection.peer.reset("another account needs the connection");
+    }
+    if (!cut.isEmpty()) {
+      LOG.warn(
+          "all connections are in use; cut off {} of the {} of account {} to serve other accounts",
+          cut.size(),
+          held.size(),
+          account);
+    }
+    loans.recall(account, wanted - taken - cut.size());
   }
 
   /** Shows Pekko HTTP all requests that have begun. A shutdown waits only for those it knows. */

@@ -115,9 +115,10 @@ final class Exchange {
               if (response.status() < 400) {
                 connection.keepUntil(sent);
               }
+              boolean last = connection.endsWithResponse();
               connection.requestCompleted();
               observed.ifPresent(one -> one.endWith(response, sent));
-              return entity.expectsContinueForEmptyBody() || connection.isRefused()
+              return entity.expectsContinueForEmptyBody() || last
                   ? rendered.addHeader(Connection.create("close"))
                   : rendered;
             });

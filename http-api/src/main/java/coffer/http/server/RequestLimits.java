@@ -2,6 +2,7 @@ package coffer.http.server;
 
 import coffer.http.server.socket.QueueTime;
 import coffer.http.server.socket.ReadSize;
+import coffer.http.server.socket.SocketAbort;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -121,6 +122,7 @@ final class RequestLimits
             memory,
             headTimeMax,
             readSize,
+            attributes.getAttribute(SocketAbort.class).orElse(SocketAbort.NONE),
             peer ->
                 client.map(remote -> connections.register(remote.address(), peer, queued.nanos())));
     logic.handle();
@@ -145,6 +147,7 @@ final class RequestLimits
         register;
     private final RequestFraming framing;
     private final ReadSize readSize;
+    private final SocketAbort socket;
     private ConnectionRegistry.@Nullable TrackedConnection connection;
     private TLSProtocol.@Nullable SessionBytes last;
     private byte[] pending = NO_BYTES;
@@ -162,11 +165,13 @@ final class RequestLimits
         ReadBufferBudget memory,
         Duration headTimeMax,
         ReadSize readSize,
+        SocketAbort socket,
         Function<ConnectionRegistry.Peer, Optional<ConnectionRegistry.TrackedConnection>>
             register) {
       super(shape);
       this.register = register;
       this.readSize = readSize;
+      this.socket = socket;
       readSize.allowLongReadsWhile(() -> memory.hasAmpleSpace(ReadSize.BYTES_MAX));
       this.memory = memory;
       this.headTimeMax = headTimeMax;
@@ -428,6 +433,11 @@ final class RequestLimits
     @Override
     public void abort() {
       cutOff.invoke(Done.getInstance());
+    }
+
+    @Override
+    public void reset(String reason) {
+      socket.withReason().accept(reason);
     }
 
     @Override

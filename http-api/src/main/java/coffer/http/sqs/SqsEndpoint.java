@@ -82,7 +82,7 @@ public final class SqsEndpoint {
         .thenCompose(
             body -> {
               var caller = authentication.authenticate(request, SERVICES, body).caller();
-              request.connection().admit(true);
+              request.connection().admit(caller.principal());
               return CompletableFuture.supplyAsync(() -> answer(request, caller, body), THREADS);
             });
   }

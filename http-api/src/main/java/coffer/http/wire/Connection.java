@@ -1,5 +1,6 @@
 package coffer.http.wire;
 
+import coffer.policy.Principal;
 import org.apache.pekko.util.ByteString;
 
 /** The client connection of a request. */
@@ -8,7 +9,7 @@ public interface Connection {
   Connection UNCOUNTED =
       new Connection() {
         @Override
-        public void admit(boolean signed) {}
+        public void admit(Principal caller) {}
 
         @Override
         public boolean isClosed() {
@@ -18,12 +19,12 @@ public interface Connection {
 
   /**
    * Must be called before a request is served. Fails with SlowDown if there are too many
-   * connections of the same kind.
+   * connections of the same kind or account.
    *
-   * @param signed whether the request has a valid signature; from then on the connection has
-   *     priority over unauthenticated ones
+   * @param caller anonymous unless the request has a valid signature; from then on the connection
+   *     has priority over unauthenticated ones
    */
-  void admit(boolean signed);
+  void admit(Principal caller);
 
   /** Whether the connection is known to be closed, so that a response cannot be delivered. */
   boolean isClosed();

@@ -1,5 +1,6 @@
 package coffer.http.server;
 
+import static coffer.policy.Principal.ANONYMOUS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -8,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.http.server.ConnectionRegistry.TrackedConnection;
+import coffer.policy.Principal;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -19,6 +21,10 @@ import org.junit.jupiter.api.Test;
 
 final class ConnectionRegistryTest {
   private static final int PLACES = 160;
+  private static final int UNRESERVED = PLACES - PLACES / 16;
+  private static final Principal FIRST = Principal.root("111111111111");
+  private static final Principal SECOND = Principal.root("222222222222");
+  private static final Principal THIRD = Principal.root("333333333333");
 
   private final Queue<Runnable> soon = new ArrayDeque<>();
   private final Queue<Runnable> later = new ArrayDeque<>();
@@ -91,7 +97,7 @@ final class ConnectionRegistryTest {
   void idleConnectionsGetLongerWhileTheProcessIsBusy() {
     busy = true;
     var idle = register(PLACES - 10);
-    idle.forEach(place -> place.admit(true));
+    idle.forEach(place -> place.admit(FIRST));
     idle.forEach(TrackedConnection::requestCompleted);
     after(Duration.ofSeconds(19));
     assertEquals(List.of(), ended);
@@ -119,7 +125,7 @@ final class ConnectionRegistryTest {
     assertEquals(PLACES * 3 / 4, flushed.size());
     after(Duration.ofMillis(100));
     assertEquals(List.of(), cutOff);
-    signed.admit(true);
+    signed.admit(FIRST);
     after(Duration.ofMillis(300));
     assertEquals(PLACES * 3 / 4 - 1, cutOff.size());
     assertFalse(cutOff.contains(0));
@@ -129,7 +135,7 @@ final class ConnectionRegistryTest {
   void connectionWithAHeldRequestIsNotIdle() {
     requestsHeld = true;
     var known = register(PLACES - 10);
-    known.forEach(place -> place.admit(true));
+    known.forEach(place -> place.admit(FIRST));
     known.forEach(TrackedConnection::requestCompleted);
     after(Duration.ofSeconds(10));
     assertEquals(known.size(), flushed.size());
@@ -145,7 +151,7 @@ final class ConnectionRegistryTest {
     after(Duration.ofSeconds(10));
     assertEquals(List.of(0), cutOff);
     assertFalse(first.isClosed(), "until it is closed");
-    second.admit(true);
+    second.admit(FIRST);
     second.requestCompleted();
     after(Duration.ofMinutes(1));
     assertEquals(List.of(0), cutOff);
@@ -156,19 +162,19 @@ final class ConnectionRegistryTest {
   void anonymousClientsOfAProxyGetTheirShareWhoeverUsedThemBefore() {
     var shared = register(PLACES * 3 / 4 + 1);
     for (var place : shared) {
-      place.forwarded().admit(true);
+      place.forwarded().admit(FIRST);
       place.requestCompleted();
     }
-    shared.subList(0, PLACES * 3 / 4).forEach(place -> place.forwarded().admit(false));
+    shared.subList(0, PLACES * 3 / 4).forEach(place -> place.forwarded().admit(ANONYMOUS));
     var last = shared.getLast().forwarded();
-    assertThrows(S3Exception.class, () -> last.admit(false));
-    last.admit(true);
+    assertThrows(S3Exception.class, () -> last.admit(ANONYMOUS));
+    last.admit(FIRST);
   }
 
   @Test
   void authenticatedConnectionHasPriority() {
     var known = register();
-    known.admit(true);
+    known.admit(FIRST);
     known.requestCompleted();
     register(PLACES);
     after(Duration.ofSeconds(1));
@@ -179,9 +185,9 @@ final class ConnectionRegistryTest {
   @Test
   void idleAuthenticatedConnectionsAreClosedWhenFull() {
     var busy = register(PLACES / 2);
-    busy.forEach(place -> place.admit(true));
+    busy.forEach(place -> place.admit(FIRST));
     var idle = register(PLACES / 2 - 10);
-    idle.forEach(place -> place.admit(true));
+    idle.forEach(place -> place.admit(FIRST));
     idle.forEach(TrackedConnection::requestCompleted);
     after(Duration.ofSeconds(10));
     assertEquals(PLACES - 20, room.size());
@@ -192,9 +198,9 @@ final class ConnectionRegistryTest {
 
   @Test
   void lastConnectionsAreReservedForHealthChecks() {
-    register(PLACES - PLACES / 16).forEach(place -> place.admit(true));
+    register(PLACES - PLACES / 16).forEach(place -> place.admit(FIRST));
     var oneMore = register();
-    var refused = assertThrows(S3Exception.class, () -> oneMore.admit(true));
+    var refused = assertThrows(S3Exception.class, () -> oneMore.admit(FIRST));
     assertEquals(S3Error.SlowDown, refused.error());
     int seconds =
         Integer.parseInt(ErrorResponse.of(refused, false, "/", "id").headers().get("Retry-After"));
@@ -205,18 +211,110 @@ final class ConnectionRegistryTest {
 
   @Test
   void anonymousRequestsUseAtMostThreeQuartersOfLimit() {
-    register(PLACES * 3 / 4).forEach(place -> place.admit(false));
-    register(PLACES / 8).forEach(place -> place.admit(true));
+    register(PLACES * 3 / 4).forEach(place -> place.admit(ANONYMOUS));
+    register(PLACES / 8).forEach(place -> place.admit(FIRST));
     var oneMore = register();
-    assertThrows(S3Exception.class, () -> oneMore.admit(false));
-    oneMore.admit(true);
+    assertThrows(S3Exception.class, () -> oneMore.admit(ANONYMOUS));
+    oneMore.admit(FIRST);
+  }
+
+  /** Opens connections with long requests until one is refused, whose client then leaves. */
+  private List<TrackedConnection> takeAll(Principal caller) {
+    var taken = new ArrayList<TrackedConnection>();
+    while (true) {
+      now++;
+      var next = register();
+      try {
+        next.admit(caller);
+        taken.add(next);
+      } catch (S3Exception refused) {
+        next.closed();
+        return taken;
+      }
+    }
+  }
+
+  @Test
+  void accountThatIsAloneKeepsAllConnections() {
+    var all = takeAll(FIRST);
+    after(Duration.ofHours(1));
+    assertEquals(UNRESERVED, all.size());
+    assertEquals(UNRESERVED, room.size());
+    assertTrue(all.stream().noneMatch(TrackedConnection::endsWithResponse));
+  }
+
+  @Test
+  void largestAccountPaysForAnotherWithItsNextResponseAndLosesNoTransfer() {
+    var first = takeAll(FIRST);
+    var second = register();
+    second.admit(SECOND);
+    after(Duration.ofHours(1));
+    assertEquals(List.of(), cutOff);
+
+    assertFalse(second.endsWithResponse());
+    assertTrue(first.get(7).endsWithResponse());
+    assertFalse(first.get(8).endsWithResponse(), "one is enough");
+    first.get(7).closed();
+    after(Duration.ofMillis(100));
+    assertFalse(first.get(8).endsWithResponse());
+    assertEquals(List.of(), takeAll(FIRST), "it does not get the place back");
+  }
+
+  @Test
+  void idleConnectionOfTheLargestAccountPaysFirst() {
+    takeAll(FIRST).get(7).requestCompleted();
+    register().admit(SECOND);
+    after(Duration.ofMillis(300));
+    assertEquals(List.of(7), ended);
+    assertEquals(UNRESERVED, room.size());
+  }
+
+  @Test
+  void newestTransfersAreCutOffUntilTheOtherAccountHasHalfAsMany() {
+    takeAll(FIRST);
+    int second = takeAll(SECOND).size();
+    after(Duration.ofSeconds(4));
+    assertEquals(List.of(), cutOff, "they may end by themselves");
+    for (int round = 0; round < PLACES; round++) {
+      after(Duration.ofSeconds(5));
+      second += takeAll(SECOND).size();
+      assertTrue(room.size() <= PLACES - PLACES / 32, "health checks keep their places");
+    }
+    int first = UNRESERVED - cutOff.size();
+    assertEquals(first / 2.0, second, 1);
+    assertEquals(List.of(UNRESERVED - 1, UNRESERVED - 2), cutOff.subList(0, 2));
+    assertTrue(cutOff.stream().allMatch(number -> number < UNRESERVED));
+    assertEquals(List.of(), takeAll(FIRST));
+  }
+
+  @Test
+  void growingAccountLeavesALoanForTheNext() {
+    takeAll(FIRST);
+    takeAll(SECOND);
+    assertEquals(1, takeAll(THIRD).size());
+  }
+
+  @Test
+  void anonymousCallersGetInButCutOffNoTransferAndLeaveRoomForHealthChecks() {
+    takeAll(FIRST);
+    assertEquals(PLACES / 64, takeAll(ANONYMOUS).size());
+    after(Duration.ofHours(1));
+    assertEquals(List.of(), cutOff);
+  }
+
+  @Test
+  void connectionOfAProxyCountsForItsLatestAccount() {
+    var shared = takeAll(FIRST);
+    shared.forEach(place -> place.forwarded().admit(SECOND));
+    assertEquals(List.of(), takeAll(SECOND));
+    assertFalse(takeAll(FIRST).isEmpty());
   }
 
   @Test
   void anonymousDownloadIsNotSilentUntilItsLastByteIsSent() {
     var sent = new CompletableFuture<Void>();
     var download = register();
-    download.admit(false);
+    download.admit(ANONYMOUS);
     download.keepUntil(sent);
     download.requestCompleted();
     var neverAdmitted = register();
@@ -233,7 +331,7 @@ final class ConnectionRegistryTest {
   void halfClosedConnectionCountsWhileItDownloads() {
     var sent = new CompletableFuture<Void>();
     var download = register();
-    download.admit(false);
+    download.admit(ANONYMOUS);
     download.closed();
     download.keepUntil(sent);
     assertEquals(1, room.size());

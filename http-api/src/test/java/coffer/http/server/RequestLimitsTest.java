@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.http.server.socket.ReadSize;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
+import coffer.policy.Principal;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -39,6 +40,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests of the limits for unauthenticated clients. Pinned to Pekko HTTP 1.3.0. */
 final class RequestLimitsTest {
+  private static final Principal SIGNER = Principal.root("111111111111");
+
   /** A read cannot divide a chunk of one byte, so the parser gets the same bytes. */
   private static final ByteString CHUNKS = ByteString.fromString("1\r\na\r\n0\r\n\r\n");
 
@@ -186,14 +189,14 @@ final class RequestLimitsTest {
   void aRequestThatWaitsGetsNoLongRead() throws Exception {
     assertEquals(
         ReadSize.USUAL_BYTES,
-        nextRead(connection -> connection.admit(true), 1_000_000, new ReadBufferBudget(1 << 30)));
+        nextRead(connection -> connection.admit(SIGNER), 1_000_000, new ReadBufferBudget(1 << 30)));
   }
 
   private static int nextRead(boolean signed, int bodyBytes, ReadBufferBudget memory)
       throws Exception {
     return nextRead(
         connection -> {
-          connection.admit(signed);
+          connection.admit(signed ? SIGNER : Principal.ANONYMOUS);
           connection.bodyOpened();
         },
         bodyBytes,

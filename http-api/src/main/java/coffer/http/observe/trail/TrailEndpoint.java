@@ -75,7 +75,7 @@ public final class TrailEndpoint {
         .thenCompose(
             body -> {
               var caller = authentication.authenticate(request, SERVICES, body).caller();
-              request.connection().admit(true);
+              request.connection().admit(caller.principal());
               return answer(request, target, caller, body);
             })
         .thenApply(response -> response.with("x-amzn-RequestId", request.requestId()));

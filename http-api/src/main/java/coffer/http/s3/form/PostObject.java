@@ -95,8 +95,8 @@ public final class PostObject implements S3Operation {
     var signer = policy.map(signed -> authenticate(unread, signed, version2));
     var size = policy.map(signed -> check(signed, form, bucket)).orElse(SizeRange.ANY);
     requireSameBucket(form, bucket);
-    request.connection().admit(signer.isPresent());
     var caller = signer.map(S3Call::caller).orElse(call.caller());
+    request.connection().admit(caller.principal());
     var meter = authentication.admission().meter(caller.principal());
     var upgraded =
         new S3Call(

@@ -6,6 +6,7 @@ import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
 import coffer.http.wire.Turn;
 import coffer.metrics.Metrics;
+import coffer.policy.Principal;
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
@@ -83,9 +84,9 @@ public final class LoadControl {
   }
 
   /** As {@link Connection#admit}; a refusal is a sign of overload. */
-  public void admit(S3Request request, boolean signed) {
+  public void admit(S3Request request, Principal caller) {
     try {
-      request.connection().admit(signed);
+      request.connection().admit(caller);
     } catch (S3Exception refused) {
       watch.report(Overload.Cause.CONNECTIONS, true);
       // The AWS SDK for Java allows CreateSession 10 s, which a long Retry-After would use up.

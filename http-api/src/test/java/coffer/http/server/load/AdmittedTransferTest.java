@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.http.wire.Connection;
+import coffer.policy.Principal;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -35,7 +36,7 @@ final class AdmittedTransferTest {
 
   private record NewConnection() implements Connection {
     @Override
-    public void admit(boolean signed) {}
+    public void admit(Principal caller) {}
 
     @Override
     public boolean isClosed() {

@@ -17,6 +17,7 @@ import coffer.http.wire.S3Response;
 import coffer.http.wire.Turn;
 import coffer.leniency.Strictness;
 import coffer.metrics.Metrics;
+import coffer.policy.Principal;
 import coffer.store.object.Plaintext;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -190,7 +191,7 @@ class LoadControlTest {
     var connection =
         new Connection() {
           @Override
-          public void admit(boolean signed) {}
+          public void admit(Principal caller) {}
 
           @Override
           public boolean isClosed() {
@@ -223,7 +224,7 @@ class LoadControlTest {
     var full =
         new Connection() {
           @Override
-          public void admit(boolean signed) {
+          public void admit(Principal caller) {
             throw new S3Exception(S3Error.SlowDown, "full", Map.of("Retry-After", "12"));
           }
 
@@ -233,14 +234,15 @@ class LoadControlTest {
           }
         };
     var request = on(full, Samples.request("GET", target, Map.of()));
-    var refusal = assertThrows(S3Exception.class, () -> load.admit(request, true));
+    var refusal =
+        assertThrows(S3Exception.class, () -> load.admit(request, Principal.root("111111111111")));
     assertEquals(
         retryAfter, ErrorResponse.of(refusal, false, "/b", "1").headers().get("Retry-After"));
   }
 
   private record Queued(long queuedNanos) implements Connection {
     @Override
-    public void admit(boolean signed) {}
+    public void admit(Principal caller) {}
 
     @Override
     public boolean isClosed() {
