@@ -1,6 +1,8 @@
 {{- $name := include "coffer.name" . }}
 {{- $founder := printf "%s-%s-0" $name (first .Values.zones).name }}
 {{- $scheme := include "coffer.scheme" . | upper }}
+{{- /* A probe without TLS waits for no handshakes. Releases before 0.5.0 do not answer it. */}}
+{{- $probeScheme := regexMatch "^v?0[.][1-4]([^0-9]|$)" (toString .Values.image.tag) | ternary $scheme "HTTP" }}
 {{- if and .Values.clusterId (not (regexMatch "^[0-9a-f]{32}$" (toString .Values.clusterId))) }}
 {{- fail "clusterId needs the 32 hex digits that coffer status shows, in quotes" }}
 {{- end }}
@@ -146,16 +148,17 @@ spec:
             - { name: actors, containerPort: 7352 }
           # Includes the time in which a new node waits for its join token.
           startupProbe:
-            httpGet: { path: /-/live, port: s3, scheme: {{ $scheme }} }
+            httpGet: { path: /-/live, port: s3, scheme: {{ $probeScheme }} }
             periodSeconds: 5
+            timeoutSeconds: 5
             failureThreshold: 120
           livenessProbe:
-            httpGet: { path: /-/live, port: s3, scheme: {{ $scheme }} }
+            httpGet: { path: /-/live, port: s3, scheme: {{ $probeScheme }} }
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
           readinessProbe:
-            httpGet: { path: /-/ready, port: s3, scheme: {{ $scheme }} }
+            httpGet: { path: /-/ready, port: s3, scheme: {{ $probeScheme }} }
             periodSeconds: 5
             timeoutSeconds: 5
           securityContext:

@@ -360,8 +360,9 @@ final class TlsIT {
       long end = second.certificate().getNotAfter().toInstant().getEpochSecond();
       assertTrue(metrics.contains("{certificate=\"endpoint\"} " + end), metrics);
 
-      assertEquals(0, containerHealthCheck(node, node.data(), folder));
-      assertEquals(1, containerHealthCheck(node, server.data(), folder), "another authority");
+      assertEquals(0, containerHealthCheck(node));
+      assertTrue(isReadyByAuthorityOf(node, node.data()));
+      assertFalse(isReadyByAuthorityOf(node, server.data()), "another authority");
       var hints = String.join("\n", node.output());
       assertTrue(hints.contains("AWS_ENDPOINT_URL=https://s3.example.org:"), hints);
       assertTrue(hints.contains("console at https://s3.example.org:"), hints);
@@ -369,15 +370,16 @@ final class TlsIT {
     }
   }
 
-  /** The exit code of the image's {@code ready}, whose {@code coffer} knows the data folder. */
-  private static int containerHealthCheck(StartedServer node, Path data, Path bin)
-      throws Exception {
-    var command = "'" + String.join("' '", Coffer.process(Map.of(), List.of()).command()) + "'";
-    var script = "#!/bin/sh\nexec " + command + " \"$@\" --data '" + data + "'\n";
-    assertTrue(Files.writeString(bin.resolve("coffer"), script).toFile().setExecutable(true));
-    var builder = new ProcessBuilder("../deploy/container/ready", Integer.toString(node.port()));
-    builder.environment().put("PATH", bin + ":" + System.getenv("PATH"));
-    return builder.start().waitFor();
+  /** The exit code of the image's {@code ready}. */
+  private static int containerHealthCheck(StartedServer node) throws Exception {
+    return new ProcessBuilder("../deploy/container/ready", Integer.toString(node.port()))
+        .start()
+        .waitFor();
+  }
+
+  private static boolean isReadyByAuthorityOf(StartedServer node, Path data) {
+    var url = "--url=https://127.0.0.1:" + node.port();
+    return Coffer.run("status", "--ready", url, "--data=" + data).endsWith("exit 0");
   }
 
   /** Trusts the operator's authority alone. */

@@ -11,9 +11,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The connections that are accepted and not yet served. In the kernel's backlog, a health check
- * would wait behind every client that came before it. Here the clients' addresses take turns, and
- * health checks over plain HTTP count as one more address: so a client that poses as one gains a
- * turn, and no more. So do requests for a session, which clients give little time. Thread-safe.
+ * would wait behind every client that came before it. Here the clients' addresses take turns.
+ * Requests for a session over plain HTTP, which clients give little time, count as one more
+ * address. Health checks over plain HTTP get every second turn, so clients that pose as them can
+ * take half of the turns, and no more. Thread-safe.
  */
 final class AcceptQueue {
   private static final Pattern HEALTH_CHECK =
@@ -24,10 +25,12 @@ final class AcceptQueue {
   private static final int PREFIX_BYTES = 80;
 
   private static final String SESSIONS = "sessions";
-  private static final String HEALTH_CHECKS = "health checks";
 
   private final SocketSelector selector;
+  private final Runnable onHealthCheck;
   private final RoundRobinQueue<String, Waiting> queue = new RoundRobinQueue<>();
+  private final RoundRobinQueue<String, Waiting> healthChecks = new RoundRobinQueue<>();
+  private boolean healthCheckWasLast;
 
   /** A connection, with what has been read of it. */
   static final class Waiting {
@@ -40,18 +43,36 @@ final class AcceptQueue {
       this.socket = socket;
       this.client = (InetSocketAddress) socket.getRemoteAddress();
     }
-  }
 
-  AcceptQueue(SocketSelector selector) {
-    this.selector = selector;
-  }
-
-  synchronized void add(SocketChannel socket) throws IOException {
-    var waiting = new Waiting(socket);
-    if (queue.size() > 0) {
-      selector.await(selector.register(socket, _ -> classify(waiting)), SelectionKey.OP_READ);
+    private String address() {
+      return client.getAddress().getHostAddress();
     }
-    queue.put(waiting.client.getAddress().getHostAddress(), waiting);
+  }
+
+  /**
+   * @param onHealthCheck called without this queue's lock when one is found among those that wait
+   */
+  AcceptQueue(SocketSelector selector, Runnable onHealthCheck) {
+    this.selector = selector;
+    this.onHealthCheck = onHealthCheck;
+  }
+
+  /**
+   * @param hasPlace whether the first connection in the queue can be served now
+   */
+  synchronized void add(SocketChannel socket, boolean hasPlace) throws IOException {
+    var waiting = new Waiting(socket);
+    if (!hasPlace || size() > 0) {
+      selector.await(selector.register(socket, _ -> onReadable(waiting)), SelectionKey.OP_READ);
+    }
+    queue.put(waiting.address(), waiting);
+  }
+
+  private void onReadable(Waiting waiting) {
+    classify(waiting);
+    if (hasHealthCheck()) {
+      onHealthCheck.run();
+    }
   }
 
   /** Reads under the lock, since the connection's stream may begin as soon as it is polled. */
@@ -69,17 +90,27 @@ final class AcceptQueue {
     waiting.prefix = ByteString.fromByteBuffer(prefix.flip());
     var text = waiting.prefix.utf8String();
     if (HEALTH_CHECK.matcher(text).lookingAt()) {
-      queue.put(HEALTH_CHECKS, waiting);
+      queue.remove(waiting);
+      healthChecks.put(waiting.address(), waiting);
     } else if (SESSION.matcher(text).lookingAt()) {
       queue.put(SESSIONS, waiting);
     }
   }
 
   synchronized @Nullable Waiting poll() {
-    return queue.poll();
+    healthCheckWasLast = hasHealthCheck() && (!healthCheckWasLast || queue.size() == 0);
+    return healthCheckWasLast ? healthChecks.poll() : queue.poll();
+  }
+
+  synchronized boolean hasHealthCheck() {
+    return healthChecks.size() > 0;
+  }
+
+  synchronized @Nullable Waiting pollHealthCheck() {
+    return healthChecks.poll();
   }
 
   synchronized int size() {
-    return queue.size();
+    return queue.size() + healthChecks.size();
   }
 }

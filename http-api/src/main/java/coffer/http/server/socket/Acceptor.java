@@ -20,13 +20,16 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A listening port. It serves a limited number of connections at a time; more wait in an {@link
- * AcceptQueue}, and beyond that in the kernel's backlog. Thread-safe.
+ * AcceptQueue}, and beyond that in the kernel's backlog. Health checks get a few places more, since
+ * clients that wait for their handshakes can hold all others. Thread-safe.
  */
 public final class Acceptor {
   private static final Logger LOG = LoggerFactory.getLogger(Acceptor.class);
 
   /** After a failure, such as too many open files, the same connection would be ready at once. */
   private static final int PAUSE_MS = 100;
+
+  private static final int PLACES_PER_SPARE = 64;
 
   /**
    * @param backlog number of connections that may wait to be accepted
@@ -56,10 +59,11 @@ public final class Acceptor {
   private final Executor threads;
   private final AcceptQueue queue;
   private final int queuedMax;
+  private final int sparePlaces;
   private final Duration queueTime;
   private final Duration idleTime;
 
-  // Guarded by this.
+  // Guarded by this. The places are negative while health checks use the spare ones.
   private int places;
   private boolean serving;
 
@@ -74,7 +78,8 @@ public final class Acceptor {
     this.port = port;
     this.handler = handler;
     this.threads = threads;
-    this.queue = new AcceptQueue(selector);
+    this.queue = new AcceptQueue(selector, this::serveSoon);
+    this.sparePlaces = limits.connectionsMax() / PLACES_PER_SPARE;
     this.queuedMax = limits.queuedMax();
     this.queueTime = limits.queueTime();
     this.idleTime = limits.idleTime();
@@ -141,7 +146,7 @@ public final class Acceptor {
 
   private void enqueue(SocketChannel socket) {
     try {
-      queue.add(socket.setOption(StandardSocketOptions.TCP_NODELAY, true));
+      queue.add(socket.setOption(StandardSocketOptions.TCP_NODELAY, true), places > 0);
     } catch (IOException gone) {
       LOG.debug("a connection ended at once: {}", Reason.of(gone));
       selector.close(socket);
@@ -149,11 +154,15 @@ public final class Acceptor {
   }
 
   private synchronized void serveSoon() {
-    if (!serving && places > 0 && queue.size() > 0) {
+    if (!serving && (places > 0 ? queue.size() > 0 : hasSparePlace() && queue.hasHealthCheck())) {
       serving = true;
       var pace = new AcceptPace(queueTime, System.nanoTime());
       threads.execute(() -> serveBurst(pace));
     }
+  }
+
+  private boolean hasSparePlace() {
+    return places > -sparePlaces;
   }
 
   /** Serves connections for a while, and then waits in line with the requests in progress. */
@@ -173,7 +182,7 @@ public final class Acceptor {
 
   /** Gives a place to the next connection; null ends the serving. */
   private synchronized AcceptQueue.@Nullable Waiting next() {
-    var next = places > 0 ? queue.poll() : null;
+    var next = places > 0 ? queue.poll() : hasSparePlace() ? queue.pollHealthCheck() : null;
     if (next == null) {
       serving = false;
       return null;

@@ -43,7 +43,8 @@ import org.slf4j.LoggerFactory;
  * has closed its side, the output ends and writing goes on. To notice that without demand, the
  * stage reads once ahead.
  *
- * <p>With {@link TlsRecords}, its elements are plaintext.
+ * <p>With {@link TlsRecords}, its elements are plaintext. If the client sends a {@link PlainProbe}
+ * in place of a handshake, the stage emits only that, and writes without TLS.
  */
 public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteString>> {
   private static final Logger LOG = LoggerFactory.getLogger(SocketStage.class);
@@ -152,7 +153,7 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
     private static final String STALL = "stall";
 
     private @Nullable SelectionKey key;
-    private final SocketOutput output = new SocketOutput(socket, tls, window, listener);
+    private SocketOutput output = new SocketOutput(socket, tls, window, listener);
     private @Nullable ByteString ahead = prefix.isEmpty() || tls != null ? null : prefix;
 
     /** Whether the socket probably has more, so that trying is cheaper than asking the selector. */
@@ -165,6 +166,11 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
     private boolean inputEnded;
 
     private boolean closesWhenIdle;
+
+    /** Whether the port has TLS, and the client's first bytes have not been looked at. */
+    private boolean mayBeProbe = tls != null;
+
+    private boolean discardsInput;
 
     /** The number of checks since a byte was last read or written. */
     private int idleChecks;
@@ -231,9 +237,22 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
       var ready = createAsyncCallback((Integer operations) -> onReady(operations));
       try {
         key = selector.register(socket, ready::invoke);
+        if (late && ahead != null) {
+          // The queue may have read the whole request.
+          var next = ByteBuffer.allocate(1);
+          readUnlessClientLeft(next);
+          ahead = prefix.concat(ByteString.fromByteBuffer(next.flip()));
+        }
         pull(in);
       } catch (IOException failed) {
         broken(failed);
+      }
+    }
+
+    /** The request of a client that gave up could overwrite what it has written since. */
+    private void readUnlessClientLeft(ByteBuffer into) throws IOException {
+      if (socket.read(into) < 0) {
+        throw new EOFException("the client left while it was waiting");
       }
     }
 
@@ -258,10 +277,7 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
       try {
         count = socket.read(passage);
         if (late && count > 0) {
-          // Its request could overwrite what the client has written since it gave up.
-          if (socket.read(passage) < 0) {
-            throw new EOFException("the client left while it was waiting");
-          }
+          readUnlessClientLeft(passage);
           count = passage.position();
         }
       } catch (IOException failed) {
@@ -273,11 +289,27 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
       if (count < 0) {
         inputEnded = true;
         complete(out);
+      } else if (discardsInput) {
+        received(ByteString.emptyByteString());
       } else if (tls == null) {
         received(ByteString.fromByteBuffer(passage.flip()));
-      } else {
+      } else if (!mayBeProbe || !takesProbe(passage.duplicate().flip())) {
         decrypt(tls, passage.flip());
       }
+    }
+
+    private boolean takesProbe(ByteBuffer wire) {
+      wire.limit(Math.min(wire.limit(), PlainProbe.LINE_BYTES_MAX));
+      var first = prefix.concat(ByteString.fromByteBuffer(wire));
+      mayBeProbe = first.isEmpty();
+      var probe = PlainProbe.requestFor(first);
+      if (probe.isPresent()) {
+        tls = null;
+        output = new SocketOutput(socket, null, window, listener);
+        discardsInput = true;
+        received(probe.get());
+      }
+      return probe.isPresent();
     }
 
     private void decrypt(TlsRecords records, ByteBuffer wire) {

@@ -55,6 +55,7 @@ final class SocketStageTest {
   private final BlockingQueue<Accepted> accepted = new LinkedBlockingQueue<>();
   private final List<Socket> clients = new ArrayList<>();
   private Acceptor acceptor;
+  private int places = 2;
   private Duration idleTime = Duration.ofMinutes(2);
 
   private record Accepted(SocketStage socket, CompletableFuture<Void> ended) {}
@@ -68,7 +69,7 @@ final class SocketStageTest {
     return Acceptor.bind(
         selector,
         new InetSocketAddress(LOOPBACK, port),
-        new Acceptor.Limits(16, 4, 2, Duration.ofSeconds(7), idleTime),
+        new Acceptor.Limits(16, 4, places, Duration.ofSeconds(7), idleTime),
         SYSTEM.getDispatcher(),
         (client, socket) -> {
           var connection = new Accepted(socket, new CompletableFuture<>());
@@ -366,7 +367,34 @@ final class SocketStageTest {
     for (var text : List.of("PUT /1", "GET /-/console/", "PUT /3", check)) {
       send("127.0.0.1", text);
     }
-    assertServedInOrder(served, "PUT /1", check, "GET /-/console/", "PUT /3");
+    assertServedInOrder(served, check, "PUT /1", "GET /-/console/", "PUT /3");
+  }
+
+  @Test
+  void healthChecksPassAllAddressesButTakeOnlyEverySecondTurn() throws Exception {
+    var served = fillPlaces();
+    send("127.0.0.2", "b");
+    send("127.0.0.3", "c");
+    send("127.0.0.1", "GET /-/ready");
+    send("127.0.0.1", "GET /-/live");
+    assertServedInOrder(served, "GET /-/ready", "b", "GET /-/live", "c");
+  }
+
+  @Test
+  void healthCheckGetsASparePlaceWhenAllAreTaken() throws Exception {
+    get(acceptor.unbind());
+    places = 64;
+    acceptor = bind(0);
+    for (int taken = 0; taken < places; taken++) {
+      connect().close();
+      accepted.take();
+    }
+    send("127.0.0.1", "GET /-/ready");
+    var spare = accepted.take();
+    send("127.0.0.1", "PUT /1");
+    send("127.0.0.1", "GET /-/live");
+    assertNull(accepted.poll(100, TimeUnit.MILLISECONDS), "there is only one");
+    assertServedInOrder(spare, "GET /-/live");
   }
 
   @Test
