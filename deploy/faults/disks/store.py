@@ -33,7 +33,7 @@ def mount_empty(folder: Path) -> None:
     """Mounts an empty file system in place of the one that is there. The process must have its own mount namespace."""
     folder.mkdir(exist_ok=True)
     kernel.LIBC.umount2(bytes(folder), MNT_DETACH)
-    if kernel.LIBC.mount(b"tmpfs", bytes(folder), b"tmpfs", 0, b"size=2g,mode=700") != 0:
+    if kernel.LIBC.mount(b"tmpfs", bytes(folder), b"tmpfs", 0, b"size=8g,mode=700") != 0:
         raise Failure(f"cannot mount {folder}: {os.strerror(ctypes.get_errno())}")
 
 

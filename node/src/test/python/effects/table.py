@@ -267,7 +267,7 @@ TASKS = {
        node/start/ClientServices:reloading-the-TLS-certificate node/start/KeyServices:renewal-of-the-certificate-for-clients
        node/start/FolderWatch:watch-of-the-data-folder node/start/NodeEvents:memory-of-queues
        node/start/Node:watch-of-virtual-threads node/runtime/dispatch/CarrierWatch
-       node/start/Node:wait-for-room node/start/Node:check-of-the-root-key's-seal""": {},
+       node/folder/Ballast:ballast node/start/Node:wait-for-room node/start/Node:check-of-the-root-key's-seal""": {},
 }
 
 

@@ -30,15 +30,31 @@ public final class FolderSpace {
 
   /** Whether a node could start, and its index would then take changes. */
   public static boolean allowsWrites(Path home) {
-    return parts(home)
-        .noneMatch(
-            part ->
-                lacksBytes(part, bytesForWrites(part))
-                    || areFewer(Inodes.await(part), WRITE_INODES));
+    return shortage(home).isEmpty();
   }
 
-  private static long bytesForWrites(Path part) {
-    return Math.max(START_BYTES, FreeSpace.lastPartOf(part.toFile().getTotalSpace()));
+  /** What must be freed before the folder {@link #allowsWrites}, in words for the operator. */
+  static Optional<String> shortage(Path home) {
+    return parts(home).flatMap(part -> shortageOf(part).stream()).findFirst();
+  }
+
+  private static Optional<String> shortageOf(Path part) {
+    long bytes = bytesForWrites(part.toFile().getTotalSpace());
+    if (lacksBytes(part, bytes)) {
+      return Optional.of(
+          "the disk of %s is full. Remove other files or enlarge it, until %d MiB are free"
+              .formatted(part, Math.ceilDiv(bytes, 1 << 20)));
+    }
+    if (areFewer(Inodes.await(part), WRITE_INODES)) {
+      return Optional.of(
+          "the disk of %s is out of inodes. Remove other files, until %d are free"
+              .formatted(part, WRITE_INODES));
+    }
+    return Optional.empty();
+  }
+
+  static long bytesForWrites(long totalBytes) {
+    return Math.max(START_BYTES, FreeSpace.lastPartOf(totalBytes));
   }
 
   private static boolean lacksBytes(Path part, long bytes) {

@@ -76,8 +76,7 @@ public final class Overlay implements AutoCloseable {
     if (!isPossibleFor(settings)) {
       throw new StartException(
           settings.data()
-              + " is on a read-only file system, where a node of a cluster cannot store its log."
-              + " Copy the folder to another disk, or replace the node");
+              + " is on a read-only file system, where a node of a cluster cannot store its log");
     }
     try {
       var overlay = new Overlay(settings, newScratch(settings.data()));

@@ -13,7 +13,9 @@ import coffer.node.config.RootCredentials;
 import coffer.node.config.StartException;
 import coffer.node.config.UserPolicyReview;
 import coffer.node.config.VitalFiles;
+import coffer.node.folder.Ballast;
 import coffer.node.folder.FolderSpace;
+import coffer.node.folder.MemberDisk;
 import coffer.node.folder.Overlay;
 import coffer.node.folder.VitalFileWatch;
 import coffer.node.folder.mirror.Home;
@@ -71,6 +73,7 @@ public final class Node implements AutoCloseable {
   private volatile boolean restarting;
   private volatile boolean leavingHome;
   private boolean several;
+  private Optional<MemberDisk> memberDisk = Optional.empty();
   private Optional<FolderWatch> watch = Optional.empty();
   private Optional<NodeDeclarations> declarations = Optional.empty();
   private Optional<String> store = Optional.empty();
@@ -123,7 +126,7 @@ public final class Node implements AutoCloseable {
    * @throws RuntimeException when a part cannot start; started parts are stopped again
    */
   public static Started start(NodeConfiguration configuration, Clock clock, Runnable restart) {
-    return start(configuration, clock, restart, () -> {});
+    return start(configuration, clock, restart, () -> {}, () -> true);
   }
 
   /** Starts a node with the defaults of the settings that only {@link NodeConfiguration} has. */
@@ -133,14 +136,20 @@ public final class Node implements AutoCloseable {
 
   /**
    * @param displaced ends the process; see {@link FolderWatch}
+   * @param giveUp ends the wait of a cluster's node for a disk that takes no writes
    */
   static Started start(
-      NodeConfiguration configuration, Clock clock, Runnable restart, Runnable displaced) {
+      NodeConfiguration configuration,
+      Clock clock,
+      Runnable restart,
+      Runnable displaced,
+      BooleanSupplier giveUp) {
     var settings = configuration.settings();
     LateMounts.await(settings);
     return start(
         settings,
         Optional.empty(),
+        giveUp,
         home -> new Node(home, configuration, clock, restart, displaced, () -> false));
   }
 
@@ -148,7 +157,7 @@ public final class Node implements AutoCloseable {
    * Starts the successor of this node, once that is closed. It does not wait for late mounts, knows
    * the drives that were added meanwhile, and never creates a store.
    *
-   * @param stopRequested ends the wait for a leader, which would hold up the stop
+   * @param stopRequested ends the wait for the disk or for a leader, which would hold up the stop
    */
   Started startAgain(NodeSettings given, BooleanSupplier stopRequested) {
     var added = lastDrives.stream().filter(path -> !path.equals(given.data().normalize()));
@@ -156,11 +165,15 @@ public final class Node implements AutoCloseable {
     return start(
         given.withDrives(all),
         store,
+        stopRequested,
         next -> new Node(next, configuration, clock, restart, displaced, stopRequested));
   }
 
   private static Started start(
-      NodeSettings settings, Optional<String> earlier, Function<Home, Node> create) {
+      NodeSettings settings,
+      Optional<String> earlier,
+      BooleanSupplier giveUp,
+      Function<Home, Node> create) {
     // Runs in the background, since it is needed only later.
     CompletableFuture.runAsync(Disk::loadLibrary, StartupFutures.ASIDE);
     var damaged = new HashSet<Path>();
@@ -172,6 +185,9 @@ public final class Node implements AutoCloseable {
       } catch (RuntimeException failed) {
         node.drain.hurry();
         node.close();
+        if (node.memberDisk.filter(disk -> disk.awaitAfter(failed, giveUp)).isPresent()) {
+          continue;
+        }
         if (!ranOutOfRoom && node.lacksRoom(failed)) {
           LOG.warn("cannot start for writing: {}", Reason.of(failed));
           ranOutOfRoom = true;
@@ -225,9 +241,12 @@ public final class Node implements AutoCloseable {
         workers.every(
             CarrierWatch.INTERVAL, "watch of virtual threads", new CarrierWatch()::check));
     earlier.ifPresent(this::requireStore);
-    boolean full =
-        Overlay.isPossibleFor(home.settings())
-            && (ranOutOfRoom || FolderSpace.isExhausted(folder()));
+    boolean mayBeReadOnly = Overlay.isPossibleFor(home.settings());
+    if (!mayBeReadOnly && DataFolder.exists(folder())) {
+      memberDisk = Optional.of(new MemberDisk(folder()));
+      memberDisk.get().prepare();
+    }
+    boolean full = mayBeReadOnly && (ranOutOfRoom || FolderSpace.isExhausted(folder()));
     var settings = writableSettings(full);
     settings.clients().certificate().ifPresent(certificate -> certificate.open(clock.instant()));
     var joining = settings.cluster().flatMap(ClusterSettings::join);
@@ -402,6 +421,9 @@ public final class Node implements AutoCloseable {
     parts.opened(Part.LOG, Part.INDEX);
     stopWith(
         "records of the parts", PartRounds.start(parts, base.index()::appliedEntries, workers));
+    if (several) {
+      stopWith("ballast", new Ballast(folder()).keep(workers)::stop);
+    }
     var drives = base.disk();
     VitalFiles.protectOpened(home.settings(), base.authority().isPresent());
     stopWith("check of the vital files", VitalFileWatch.start(folder(), drives, workers)::stop);

@@ -50,10 +50,14 @@ public final class NodeSupervisor implements AutoCloseable {
     data = configuration.settings().data();
   }
 
-  /** Starts the node; blocks until it serves requests. */
+  /**
+   * Starts the node; blocks until it serves requests. A cluster's node waits for a disk that is
+   * full or read-only.
+   */
   public synchronized Started start() {
     return supervise(
-        Node.start(configuration, clock, this::restart, () -> Runtime.getRuntime().halt(1)));
+        Node.start(
+            configuration, clock, this::restart, () -> Runtime.getRuntime().halt(1), () -> closed));
   }
 
   private Started supervise(Started started) {
