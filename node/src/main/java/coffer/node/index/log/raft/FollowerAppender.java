@@ -14,24 +14,19 @@ import org.apache.ratis.server.raftlog.RaftLogIOException;
 
 /**
  * A log appender that waits for its own log's truncation, polls a follower less often while that
- * installs a snapshot, sends fewer heartbeats to a listener that has nothing to learn, sends each
- * {@link CommitNotice}, and repeats the last entry if its acknowledgement was lost.
+ * installs a snapshot, sends fewer heartbeats to a listener that has nothing to learn, and sends
+ * each {@link CommitNotice} and {@link EntryRepetition}.
  */
 final class FollowerAppender extends GrpcLogAppender {
   private static final long SNAPSHOT_PAUSE_MS = 50;
   private static final long TRUNCATION_POLL_NANOS = 5_000_000;
   private static final long LISTENER_EXTRA_MS = 500;
-  private static final long REPEAT_AFTER_MS = 200;
 
   private final GatedServer gates;
   private final CommitNotice notice = new CommitNotice();
+  private final EntryRepetition repetition = new EntryRepetition();
 
   private long lastAsked = System.nanoTime() - SNAPSHOT_PAUSE_MS * 1_000_000;
-
-  /** The last entry, while it is neither on its way nor acknowledged; otherwise -1. */
-  private long unacknowledged = -1;
-
-  private long unacknowledgedSince;
 
   FollowerAppender(
       RaftServer.Division division, LeaderState leader, FollowerInfo follower, GatedServer gates) {
@@ -84,28 +79,20 @@ final class FollowerAppender extends GrpcLogAppender {
             getFollower(), List.of(), getRaftLog().getTermIndex(matched), call);
   }
 
-  /**
-   * Ratis learns what a follower has only from its answers to entries. If the answer to the last
-   * one is lost with its connection, that entry waits for the next. A new leader accepts no next
-   * entry until its first is committed, so its group would stop for good.
-   */
   private void repeatIfUnacknowledged() {
     var follower = getFollower();
     long last = getRaftLog().getNextIndex() - 1;
     if (hasPendingDataRequests()
         || follower.getNextIndex() <= last
         || follower.getMatchIndex() >= last) {
-      unacknowledged = -1;
-    } else if (unacknowledged != last) {
-      unacknowledged = last;
-      unacknowledgedSince = System.nanoTime();
-    } else {
-      long waitedMs = (System.nanoTime() - unacknowledgedSince) / 1_000_000;
-      boolean answers = follower.getLastRpcResponseTime().elapsedTimeMs() < waitedMs;
-      if (waitedMs >= REPEAT_AFTER_MS && answers && (last == 0 || getPrevious(last) != null)) {
-        follower.setNextIndex(last);
-        unacknowledged = -1;
-      }
+      repetition.reset();
+      return;
+    }
+    long now = System.nanoTime();
+    if (repetition.isDue(last, follower.getLastRpcResponseTime().elapsedTimeMs(), now)
+        && (last == 0 || getPrevious(last) != null)) {
+      follower.setNextIndex(last);
+      repetition.reset();
     }
   }
 
