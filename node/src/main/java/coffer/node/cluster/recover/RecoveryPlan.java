@@ -1,6 +1,7 @@
 package coffer.node.cluster.recover;
 
 import coffer.node.index.log.LogPosition;
+import coffer.node.index.log.VoterTerm;
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.Scope;
@@ -21,8 +22,6 @@ import java.util.stream.Collectors;
  */
 record RecoveryPlan(
     List<Survivor> survivors, List<Member> silent, List<LostGroup> lost, GroupDirectory directory) {
-  /** More elections than the old voters can have held unseen. */
-  static final long TERMS_AHEAD = 1_000;
 
   static final String REGION = new Scope.Region().id();
 
@@ -38,7 +37,7 @@ record RecoveryPlan(
     /** The term in which the new quorum begins. */
     long term() {
       return holders.stream().mapToLong(each -> each.log(name).term()).max().orElseThrow()
-          + TERMS_AHEAD;
+          + VoterTerm.UNSEEN_TERMS;
     }
 
     /** Whether no survivor has any of the group's entries. */

@@ -9,6 +9,7 @@ import coffer.node.cluster.recover.Survivor.Replica;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.index.log.LogPosition;
 import coffer.node.index.log.LogTail;
+import coffer.node.index.log.VoterTerm;
 import coffer.node.peer.Member;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -146,7 +147,7 @@ final class RecoveryPlanTest {
             survivor("a2", log(REGION, at(1, 5), at(1, 6), at(2, 8)), zone),
             survivor("a3", log(REGION, at(1, 5), at(1, 6), at(2, 7)), zone));
     assertEquals("a2", sourceOfRegion(plan));
-    assertEquals(7 + RecoveryPlan.TERMS_AHEAD, plan.lost().getFirst().term());
+    assertEquals(7 + VoterTerm.UNSEEN_TERMS, plan.lost().getFirst().term());
   }
 
   @Test

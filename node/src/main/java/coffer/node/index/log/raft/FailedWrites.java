@@ -2,6 +2,7 @@ package coffer.node.index.log.raft;
 
 import coffer.kms.stage.Reason;
 import coffer.node.index.log.LogPosition;
+import coffer.node.index.log.VoterTerm;
 import coffer.node.index.log.file.LogFiles;
 import coffer.node.index.log.file.LogSegment;
 import coffer.node.index.log.file.SegmentFile;
@@ -22,13 +23,6 @@ import org.slf4j.LoggerFactory;
  */
 final class FailedWrites {
   private static final Logger LOG = LoggerFactory.getLogger(FailedWrites.class);
-
-  /**
-   * Raft allows a replica to raise its term at any time, at the cost of one election. To have voted
-   * this far ahead, it must have missed the first entries of as many leaders, and have lost the
-   * {@link VotedTerm} too.
-   */
-  private static final long SKIPPED_TERMS = 1_000;
 
   private FailedWrites() {}
 
@@ -52,13 +46,18 @@ final class FailedWrites {
     }
   }
 
+  /**
+   * Raft allows a replica to raise its term at any time, at the cost of one election. To have voted
+   * as far ahead as this goes, it must have missed the first entries of as many leaders, and have
+   * lost the {@link VotedTerm} too.
+   */
   private static void repairVote(Path log, String self, LogPosition durable, VotedTerm voted)
       throws IOException {
     long logged = LogFiles.last(log).orElse(durable).term();
     if (isEmpty(log.resolve("raft-meta"))
         || Long.parseLong(LogFiles.readVote(log).getProperty("term", "")) < logged) {
       LOG.warn("raft-meta in {} lacks the last term, and is written again", log);
-      LogFiles.writeVote(log, Math.max(logged, voted.read()) + SKIPPED_TERMS, self);
+      LogFiles.writeVote(log, Math.max(logged, voted.read()) + VoterTerm.UNSEEN_TERMS, self);
     }
   }
 
