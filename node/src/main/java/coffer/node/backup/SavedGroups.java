@@ -12,6 +12,8 @@ import coffer.node.config.DataFolder;
 import coffer.node.index.SavedIndex;
 import coffer.node.index.SavedName;
 import coffer.node.index.salvage.Salvage;
+import coffer.node.peer.placement.GroupDirectory;
+import coffer.node.peer.placement.Scope;
 import coffer.node.runtime.rocksdb.DamagedDatabase;
 import coffer.node.runtime.rocksdb.RowFiles;
 import coffer.node.runtime.scratch.Scratch;
@@ -71,15 +73,31 @@ public final class SavedGroups implements AutoCloseable {
     }
   }
 
+  /** The groups of a backup; fails with a sentence if the scope of one is unknown. */
+  public static GroupDirectory directory(Manifest manifest) throws IOException {
+    var names = manifest.groups().stream().map(Group::name).toList();
+    var directory = GroupDirectory.ofNames(names);
+    for (var name : names) {
+      if (directory.find(name).isEmpty()) {
+        throw new IOException(
+            "backup %s has the group %s, which this release cannot restore"
+                .formatted(manifest.id(), name));
+      }
+    }
+    return directory;
+  }
+
   /** The name of the group that has a bucket; fails with a sentence when none does. */
   public String holding(Manifest manifest, String bucket) throws IOException {
     boolean general = BucketNames.kindOf(bucket) == BucketKind.GENERAL_PURPOSE;
-    var named = BucketNames.zone(bucket).map(zone -> "zone/" + zone).orElse(Manifest.REGION);
+    var named = Scope.of(BucketNames.zone(bucket));
+    var directory = directory(manifest);
     // A standalone node has the directory buckets of every zone in its own.
-    for (var name : general ? List.of(named) : List.of(named, "zone/" + manifest.zone())) {
-      if (manifest.groups().stream().anyMatch(group -> group.name().equals(name))
-          && index(manifest, name).bucket(bucket).isPresent()) {
-        return name;
+    for (var scope : general ? List.of(named) : List.of(named, new Scope.Zone(manifest.zone()))) {
+      for (var group : directory.in(scope)) {
+        if (index(manifest, group.name()).bucket(bucket).isPresent()) {
+          return group.name();
+        }
       }
     }
     throw new IOException(

@@ -60,12 +60,13 @@ public final class Announcement {
 
   private static IndexClient client(PeerCalls calls, List<Member> seeds) {
     var known = List.copyOf(seeds);
+    var directory = GroupDirectory.of(known);
     return new IndexClient(
         new IndexClient.Parts(
             Map.of(),
             calls,
             peer -> Optional.empty(),
-            group -> GroupDirectory.of(known).holders(group, known),
+            group -> directory.holders(group, known),
             IndexClient.Pauses.REAL,
             System::nanoTime));
   }

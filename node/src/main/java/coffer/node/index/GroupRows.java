@@ -103,7 +103,7 @@ public final class GroupRows {
             replica ->
                 new GroupRows(
                     replica.group(),
-                    directory.find(replica.group()).orElseThrow().scope(),
+                    directory.scopeOf(replica.group()),
                     (IndexRows) replica.rows(),
                     replica.log()::doubts))
         .toList();

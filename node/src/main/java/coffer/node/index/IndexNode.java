@@ -351,9 +351,7 @@ public final class IndexNode implements AutoCloseable {
 
   /** All groups of the store, as this node's rows list them. Never blocks. */
   public GroupDirectory directory() {
-    return cluster
-        .map(others -> others.members().groups())
-        .orElseGet(() -> GroupDirectory.of(view.all()));
+    return cluster.map(others -> others.members().groups()).orElseGet(() -> view.map().directory());
   }
 
   /** The members and the places of blobs; a standalone node is its only member. */

@@ -438,6 +438,7 @@ final class ClientServices {
         Housekeeping.start(
             housekeeping,
             index,
+            base.index()::directory,
             base.blobs(),
             base.disk(),
             accounts,

@@ -10,7 +10,6 @@ import coffer.node.index.GroupBlobLists;
 import coffer.node.index.IndexNode;
 import coffer.node.index.log.raft.LeadershipTransfer;
 import coffer.node.peer.Members;
-import coffer.node.peer.placement.Scope;
 import coffer.node.runtime.clock.SteadyClock;
 import coffer.node.runtime.dispatch.SerialExecutor;
 import coffer.node.runtime.pace.Work;
@@ -174,7 +173,7 @@ final class ClusterServices implements AutoCloseable {
     parts.push(quarantine::close);
     parts.push(healing::close);
     parts.push(health::close);
-    events.onBlob((group, blob) -> healing.applied(Scope.parse(group), blob));
+    events.onBlob((group, blob) -> healing.applied(index.directory().scopeOf(group), blob));
     events.onReload(healing::requestComparison);
     var flush = workers.every(FLUSH_PAUSE, "flushing the region's rows", index::flushRegion);
     events.onKeysOrMembers(() -> flush.wakeIn(KEYS_FLUSH_PAUSE));

@@ -4,7 +4,6 @@ import coffer.node.index.GroupBlobLists;
 import coffer.node.index.GroupRows;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.PeerCalls;
-import coffer.node.peer.placement.Scope;
 import coffer.node.runtime.clock.SteadyClock;
 import coffer.node.runtime.pace.Work;
 import coffer.node.storage.disk.DamageReports;
@@ -55,7 +54,7 @@ final class StandaloneHealing implements DamageReports, AutoCloseable {
                 opened.pacing().throttle(Work.REPAIR)),
             HealingSettings.usual(),
             SteadyClock.from(opened.clock()));
-    index.events().onBlob((group, blob) -> started.applied(Scope.parse(group), blob));
+    index.events().onBlob((group, blob) -> started.applied(index.directory().scopeOf(group), blob));
     index.events().onReload(started::requestComparison);
     started.start(opened.workers());
     healing = Optional.of(started);

@@ -20,6 +20,7 @@ import coffer.node.index.SavedBucket;
 import coffer.node.index.SavedIndex;
 import coffer.node.index.SavedVersion;
 import coffer.node.index.record.RestorePlacement;
+import coffer.node.peer.placement.Scope;
 import coffer.node.runtime.Count;
 import coffer.node.runtime.pace.Heartbeat;
 import coffer.node.runtime.scratch.Scratch;
@@ -210,7 +211,7 @@ public final class BucketRestore {
       throw new IOException("a full restore into this cluster has to finish first");
     }
     var zone = BucketNames.zone(request.as).filter(named -> !about.alone());
-    if (zone.isPresent() && !about.groups().contains("zone/" + zone.get())) {
+    if (zone.isPresent() && about.groupOf(Scope.of(zone)).isEmpty()) {
       throw new IOException(
           "the cluster has no node in zone " + zone.get() + ": name another bucket with --as");
     }

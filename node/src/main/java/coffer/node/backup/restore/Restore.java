@@ -16,6 +16,7 @@ import coffer.node.backup.service.RestoreMark;
 import coffer.node.backup.service.RestoreMark.Position;
 import coffer.node.backup.service.RestoreMark.Progress;
 import coffer.node.index.SavedIndex;
+import coffer.node.peer.placement.Scope;
 import coffer.node.runtime.Count;
 import coffer.node.runtime.pace.Heartbeat;
 import coffer.node.runtime.scratch.Scratch;
@@ -220,17 +221,18 @@ public final class Restore {
     var targets = new LinkedHashMap<String, String>();
     // The region first, since it has the keys.
     targets.put(Manifest.REGION, Manifest.REGION);
-    for (var group : manifest.groups()) {
+    for (var group : SavedGroups.directory(manifest).groups()) {
       if (group.name().equals(Manifest.REGION)) {
         continue;
       }
-      if (!about.alone() && !about.groups().contains(group.name())) {
+      var target = about.groupOf(about.alone() ? new Scope.Zone(about.zone()) : group.scope());
+      if (target.isEmpty()) {
         throw new IOException(
             "the backup has directory buckets of "
                 + group.name()
                 + ", and the cluster has no node in that zone; nothing was written");
       }
-      targets.put(group.name(), about.alone() ? "zone/" + about.zone() : group.name());
+      targets.put(group.name(), target.get());
     }
     return targets;
   }

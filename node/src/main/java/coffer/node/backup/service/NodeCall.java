@@ -3,6 +3,8 @@ package coffer.node.backup.service;
 import coffer.node.index.LastBackup;
 import coffer.node.index.NewIds;
 import coffer.node.index.ObjectRestore.Target;
+import coffer.node.peer.placement.GroupDirectory;
+import coffer.node.peer.placement.Scope;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -12,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -222,6 +225,13 @@ public sealed interface NodeCall {
     /** Whether the node has that root key, as the present one or an earlier one. */
     public boolean has(String key) {
       return rootKey.equals(key) || (earlierRootKeys != null && earlierRootKeys.contains(key));
+    }
+
+    /** The name of the group that takes new buckets of the scope; empty if it has no node. */
+    public Optional<String> groupOf(Scope scope) {
+      return GroupDirectory.ofNames(groups).in(scope).stream()
+          .map(GroupDirectory.Group::name)
+          .findFirst();
     }
 
     public boolean rotated() {

@@ -3,6 +3,7 @@ package coffer.node.cluster.census;
 import coffer.kms.stage.Reason;
 import coffer.node.index.GroupRows;
 import coffer.node.peer.placement.ClusterMap;
+import coffer.node.peer.placement.Scope;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
 import java.time.Duration;
@@ -72,6 +73,11 @@ public final class CensusTaker implements AutoCloseable {
 
   public String group() {
     return rows.group();
+  }
+
+  /** Where the group's blobs are placed. */
+  public Scope scope() {
+    return rows.scope();
   }
 
   /** The basis of the present duty, if there is one. */

@@ -158,7 +158,8 @@ public final class OwnShare {
             scopes.contains(scope)
                 ? new Layout(layout.version(), layout.copies(), Optional.empty())
                 : layout);
-    return new Share(share.node(), new ClusterMap(map.members(), map.out(), layouts));
+    return new Share(
+        share.node(), new ClusterMap(map.members(), map.out(), layouts, map.directory()));
   }
 
   private static Holds match(List<Guess> guesses, int partition, List<Digest> held) {

@@ -62,7 +62,7 @@ final class AloneReport implements Members {
    * drives than the node has now.
    */
   Optional<Census> of(Census census, ClusterMap map, int drivesAbsent) {
-    var scope = Scope.parse(census.group());
+    var scope = map.directory().scopeOf(census.group());
     if (!census.basis().equals(basis(map, scope, drivesAbsent))) {
       return Optional.empty();
     }

@@ -204,10 +204,9 @@ final class LocalHealth implements AutoCloseable {
             .map(OperatorCertificate::state)
             .orElse(CertificateState.SOUND),
         groups.stream()
-            .map(GroupRows::group)
-            .collect(
-                Collectors.toMap(
-                    group -> group, group -> Census.Basis.placement(map, Scope.parse(group)))),
+            .map(GroupRows::scope)
+            .distinct()
+            .collect(Collectors.toMap(Scope::id, scope -> Census.Basis.placement(map, scope))),
         drivesAbsent,
         settings.clients().strictness() == Strictness.STRICT);
   }

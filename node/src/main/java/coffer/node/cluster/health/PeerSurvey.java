@@ -18,7 +18,6 @@ import coffer.node.cluster.status.StatusPage;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerHandler;
-import coffer.node.peer.placement.Scope;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
 import java.net.InetSocketAddress;
@@ -325,7 +324,7 @@ final class PeerSurvey implements Survey {
       var self = own.last().id();
       var reports = judged;
       for (var taker : local.takers()) {
-        var scope = Scope.parse(taker.group());
+        var scope = taker.scope();
         taker.assign(reports.flatMap(all -> CensusDuties.of(self, scope, all, taker.basis())));
       }
     }

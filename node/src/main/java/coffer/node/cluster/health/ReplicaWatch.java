@@ -6,7 +6,6 @@ import coffer.node.cluster.status.Reports;
 import coffer.node.index.IndexNode;
 import coffer.node.index.log.LogPeer;
 import coffer.node.peer.Member;
-import coffer.node.peer.placement.Scope;
 import coffer.node.runtime.clock.ConditionTimer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -67,7 +66,7 @@ final class ReplicaWatch {
   }
 
   private Optional<String> betterLeader(Reports reports, List<String> unlinked) {
-    var nodes = Scope.parse(group()).among(reports.members());
+    var nodes = reports.map().directory().holders(group(), reports.members());
     Function<List<String>, Long> countInGroup =
         ids -> nodes.stream().map(Member::nodeId).filter(ids::contains).count();
     var voters = replica.log().members().voters().stream().map(LogPeer::id).toList();

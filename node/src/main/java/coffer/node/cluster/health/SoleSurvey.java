@@ -71,7 +71,7 @@ final class SoleSurvey implements Survey, LocalCopies.Listener {
   /** Counts anew if the layout or the drives have changed. */
   private void assign(ClusterMap map, int drivesAbsent) {
     for (var taker : local.takers()) {
-      var basis = AloneReport.basis(map, Scope.parse(taker.group()), drivesAbsent);
+      var basis = AloneReport.basis(map, taker.scope(), drivesAbsent);
       taker.assign(Optional.of(new CensusTaker.Duty(map, basis)));
     }
   }

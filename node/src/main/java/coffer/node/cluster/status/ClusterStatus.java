@@ -6,7 +6,6 @@ import coffer.node.index.LastBackup;
 import coffer.node.index.erasure.Erasures;
 import coffer.node.object.dependents.PendingDeletions;
 import coffer.node.peer.Member;
-import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.runtime.Count;
 import coffer.node.runtime.clock.ClockReading;
 import java.time.Instant;
@@ -109,11 +108,7 @@ public record ClusterStatus(
 
   /** Decides the health of a store. */
   public static ClusterStatus of(String cluster, Reports reports, Safeguards own) {
-    return of(cluster, GroupDirectory.of(reports.members()), reports, own);
-  }
 
-  static ClusterStatus of(
-      String cluster, GroupDirectory directory, Reports reports, Safeguards own) {
     var blobs = new BlobHealth(reports);
     var stuck = blobs.stuck();
     var conditions =
@@ -141,7 +136,7 @@ public record ClusterStatus(
         List.of(),
         CanFail.of(
             reports.scopes().stream()
-                .map(scope -> ScopeTolerance.of(scope, directory, reports, blobs, own))
+                .map(scope -> ScopeTolerance.of(scope, reports, blobs, own))
                 .toList()),
         null,
         null);

@@ -21,7 +21,8 @@ import java.util.Map;
  * @param lifecycleDayMillis the length of a day in lifecycle rules
  * @param censuses of the groups whose blobs it counts
  * @param certificate of the operator's own; absent from earlier versions
- * @param placements by group, what it places blobs by; see {@link Census.Basis#placement()}
+ * @param placements by the id of each of its scopes, what it places blobs by; see {@link
+ *     Census.Basis#placement()}
  * @param drivesAbsent number of its drives that may have pieces, and cannot be read
  * @param strict the setting; absent from earlier versions
  */

@@ -67,7 +67,10 @@ final class GroupConditions {
             .distinct()
             .filter(reports::silent)
             .toList();
-    boolean unused = down.stream().map(Scope::id).allMatch(reports.emptyGroups()::contains);
+    boolean unused =
+        down.stream()
+            .flatMap(zone -> reports.directory().in(zone).stream())
+            .allMatch(group -> reports.emptyGroups().contains(group.name()));
     var summary =
         list(down.stream().map(Scope.Zone::zone).sorted())
             + (down.size() == 1 ? " does not answer: its" : " do not answer: their")

@@ -1,5 +1,6 @@
 package coffer.node.cluster.status;
 
+import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.Scope;
 import java.time.Duration;
 import java.util.Set;
@@ -81,10 +82,12 @@ public final class Readiness {
   }
 
   private static Stream<String> groupsInUse(Reports reports) {
-    return reports.scopes().stream()
+    return reports.directory().groups().stream()
         .filter(
-            scope -> scope instanceof Scope.Region || !reports.emptyGroups().contains(scope.id()))
-        .map(Scope::id);
+            group ->
+                group.scope() instanceof Scope.Region
+                    || !reports.emptyGroups().contains(group.name()))
+        .map(GroupDirectory.Group::name);
   }
 
   /** A voter forgets a leader that it does not hear from; a listener does not. */

@@ -105,6 +105,7 @@ public final class RecentReports {
             .map(node -> node.nodeId().equals(self) ? node.in(Member.State.JOINING) : node)
             .toList(),
         map.out(),
-        map.layouts());
+        map.layouts(),
+        map.directory());
   }
 }

@@ -4,6 +4,7 @@ import coffer.node.cluster.status.NodeStatus.Group;
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.Code;
+import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.Scope;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -16,7 +17,6 @@ import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * What one node has heard from the nodes of its store: all that health is decided from. Pure.
@@ -51,6 +51,10 @@ public record Reports(
 
   public List<Member> members() {
     return map.members();
+  }
+
+  GroupDirectory directory() {
+    return map.directory();
   }
 
   boolean answers(String nodeId) {
@@ -134,10 +138,7 @@ public record Reports(
 
   /** The region, then the zones. */
   List<Scope> scopes() {
-    return Stream.concat(
-            Stream.<Scope>of(new Scope.Region()),
-            members().stream().map(Member::zone).distinct().sorted().map(Scope.Zone::new))
-        .toList();
+    return directory().scopes();
   }
 
   /** Whether all nodes of the scope are down. */

@@ -39,17 +39,16 @@ final class ScopeTolerance {
 
   private record Limit(Tolerance most, String reason) {}
 
-  private ScopeTolerance(Scope scope, GroupDirectory directory, Reports reports, Safeguards own) {
+  private ScopeTolerance(Scope scope, Reports reports, Safeguards own) {
     this.scope = scope;
-    groups = directory.in(scope);
+    groups = reports.directory().in(scope);
     this.reports = reports;
     this.own = own;
     slots = new SlotMargins(scope, reports);
   }
 
-  static CanFail.OfScope of(
-      Scope scope, GroupDirectory directory, Reports reports, BlobHealth blobs, Safeguards own) {
-    return new ScopeTolerance(scope, directory, reports, own).decide(blobs);
+  static CanFail.OfScope of(Scope scope, Reports reports, BlobHealth blobs, Safeguards own) {
+    return new ScopeTolerance(scope, reports, own).decide(blobs);
   }
 
   private CanFail.OfScope decide(BlobHealth blobs) {

@@ -3,7 +3,7 @@ package coffer.node.object.lifecycle;
 import coffer.node.index.ObjectIndex;
 import coffer.node.index.record.Garbage;
 import coffer.node.object.hold.BlobsInUse;
-import coffer.node.peer.placement.Scope;
+import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.runtime.clock.ClockStability;
 import coffer.node.runtime.clock.NodeClock;
 import coffer.node.runtime.clock.QueueHead;
@@ -59,6 +59,7 @@ final class GarbageCollection {
   private static final Duration CLOCKS_APART_MAX = NodeClock.APART_MAX.multipliedBy(2);
 
   private final ObjectIndex index;
+  private final Supplier<GroupDirectory> directory;
   private final BlobStore blobs;
   private final LocalBlobs local;
   private final BooleanSupplier held;
@@ -81,6 +82,7 @@ final class GarbageCollection {
    */
   GarbageCollection(
       ObjectIndex index,
+      Supplier<GroupDirectory> directory,
       BlobStore blobs,
       LocalBlobs local,
       BooleanSupplier held,
@@ -91,6 +93,7 @@ final class GarbageCollection {
       Supplier<Optional<Instant>> trustedTime,
       LongSupplier nanoTime) {
     this.index = index;
+    this.directory = directory;
     this.blobs = blobs;
     this.local = local;
     this.held = held;
@@ -222,7 +225,7 @@ final class GarbageCollection {
       if (ids.isEmpty()) {
         return true;
       }
-      var scope = Scope.parse(group);
+      var scope = directory.get().scopeOf(group);
       return pending.add(
           group,
           ids,

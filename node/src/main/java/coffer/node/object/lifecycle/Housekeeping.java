@@ -6,6 +6,7 @@ import coffer.metrics.Metrics;
 import coffer.node.config.NodeSettings;
 import coffer.node.index.ObjectIndex;
 import coffer.node.object.hold.BlobsInUse;
+import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.runtime.clock.DurationText;
 import coffer.node.runtime.clock.NodeClock;
 import coffer.node.storage.BlobStore;
@@ -41,6 +42,7 @@ public final class Housekeeping {
   public static Runnable start(
       Workers workers,
       ObjectIndex index,
+      Supplier<GroupDirectory> directory,
       BlobStore blobs,
       LocalBlobs local,
       Supplier<Set<String>> accounts,
@@ -61,6 +63,7 @@ public final class Housekeeping {
     var garbage =
         new GarbageCollection(
             index,
+            directory,
             blobs,
             local,
             held,

@@ -12,12 +12,19 @@ import java.util.Set;
  *
  * @param members all nodes
  * @param out ids of the members whose data is rebuilt on the others, since they have stayed away
+ * @param directory the groups whose rows name the blobs
  */
-public record ClusterMap(List<Member> members, Set<String> out, Map<Scope, Layout> layouts) {
+public record ClusterMap(
+    List<Member> members, Set<String> out, Map<Scope, Layout> layouts, GroupDirectory directory) {
   public ClusterMap {
     members = List.copyOf(members);
     out = Set.copyOf(out);
     layouts = Map.copyOf(layouts);
+  }
+
+  /** The map of a cluster in which all nodes of a scope hold its only group. */
+  public ClusterMap(List<Member> members, Set<String> out, Map<Scope, Layout> layouts) {
+    this(members, out, layouts, GroupDirectory.of(members));
   }
 
   /** The map of a cluster without layouts. */

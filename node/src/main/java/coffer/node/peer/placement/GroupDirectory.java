@@ -1,6 +1,7 @@
 package coffer.node.peer.placement;
 
 import coffer.node.peer.Member;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -53,8 +54,37 @@ public record GroupDirectory(List<Group> groups) {
             .toList());
   }
 
+  /**
+   * The groups of a backup or of a node's description, which have only names. Their holders are
+   * unknown. A name that does not tell its scope is left out.
+   */
+  public static GroupDirectory ofNames(Collection<String> names) {
+    var groups = new ArrayList<Group>();
+    for (var name : names) {
+      Scope.withId(name).ifPresent(scope -> groups.add(new Group(name, scope, Set.of())));
+    }
+    return new GroupDirectory(groups);
+  }
+
   public Optional<Group> find(String name) {
-    return groups.stream().filter(group -> group.name().equals(name)).findFirst();
+    for (var group : groups) {
+      if (group.name().equals(name)) {
+        return Optional.of(group);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Where the blobs of a group are placed; fails if it is not listed. */
+  public Scope scopeOf(String name) {
+    return find(name)
+        .orElseThrow(() -> new IllegalStateException("this store has no group " + name))
+        .scope();
+  }
+
+  /** The region, then the zones. */
+  public List<Scope> scopes() {
+    return groups.stream().map(Group::scope).distinct().toList();
   }
 
   /** The groups whose blobs are placed in the scope. */

@@ -40,13 +40,17 @@ public sealed interface Scope {
 
   /** Parses an {@link #id}; throws IllegalArgumentException for anything else. */
   static Scope parse(String id) {
+    return withId(id).orElseThrow(() -> new IllegalArgumentException("not a scope"));
+  }
+
+  /** The scope that has this {@link #id}, if there can be one. */
+  static Optional<Scope> withId(String id) {
     if (id.equals("region")) {
-      return new Region();
+      return Optional.of(new Region());
     }
-    if (id.startsWith(Zone.PREFIX) && id.length() > Zone.PREFIX.length()) {
-      return new Zone(id.substring(Zone.PREFIX.length()));
-    }
-    throw new IllegalArgumentException("not a scope");
+    return id.startsWith(Zone.PREFIX) && id.length() > Zone.PREFIX.length()
+        ? Optional.of(new Zone(id.substring(Zone.PREFIX.length())))
+        : Optional.empty();
   }
 
   default boolean contains(Member member) {

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.Scope;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -16,10 +15,8 @@ final class ListedGroupsTest {
   private final ReportingNodes cluster = new ReportingNodes();
 
   private ClusterStatus statusWith(GroupDirectory.Group... more) {
-    var groups = new ArrayList<>(GroupDirectory.of(cluster.map().members()).groups());
-    groups.addAll(List.of(more));
-    return ClusterStatus.of(
-        "c1", new GroupDirectory(groups), cluster.reports(), cluster.safeguards);
+    cluster.moreGroups.addAll(List.of(more));
+    return cluster.status();
   }
 
   @Test

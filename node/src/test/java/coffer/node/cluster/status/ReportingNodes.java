@@ -7,12 +7,14 @@ import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.level.Levels;
 import coffer.node.peer.placement.ClusterMap;
+import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.Layout;
 import coffer.node.peer.placement.Margin;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.tls.CertificateState;
 import coffer.node.runtime.clock.ClockReading;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -32,6 +34,7 @@ final class ReportingNodes {
   final Set<String> emptyGroups = new HashSet<>();
   final Set<String> out = new HashSet<>();
   final Map<Scope, Layout> layouts = new HashMap<>();
+  final List<GroupDirectory.Group> moreGroups = new ArrayList<>();
   Recency recency = Recency.NONE;
   List<String> voters;
   Margin margin = Margin.UNLIMITED;
@@ -88,7 +91,9 @@ final class ReportingNodes {
         nodes.keySet().stream()
             .map(id -> new Member(id, "z" + id, "h", 1, id, node(id).state, id))
             .toList();
-    return new ClusterMap(members, out, layouts);
+    var groups = new ArrayList<>(GroupDirectory.of(members).groups());
+    groups.addAll(moreGroups);
+    return new ClusterMap(members, out, layouts, new GroupDirectory(groups));
   }
 
   /** The members as {@code a} knows them. */

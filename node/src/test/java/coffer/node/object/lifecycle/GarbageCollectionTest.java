@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import coffer.node.index.ObjectIndex;
 import coffer.node.index.record.Garbage;
+import coffer.node.peer.placement.GroupDirectory;
+import coffer.node.peer.placement.Scope;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.DueGarbage;
 import coffer.node.storage.disk.LocalBlobs;
@@ -22,6 +24,11 @@ import org.junit.jupiter.api.Test;
 
 final class GarbageCollectionTest {
   private static final Instant NOW = Instant.parse("2026-01-01T00:10:00Z");
+
+  /** The name of the group that this node leads does not tell its scope. */
+  private static final GroupDirectory DIRECTORY =
+      new GroupDirectory(
+          List.of(new GroupDirectory.Group("objects", new Scope.Region(), Set.of())));
 
   private final Set<String> stored = new TreeSet<>(Set.of("old", "young", "lost", "used"));
   private final List<Garbage> garbage =
@@ -44,6 +51,7 @@ final class GarbageCollectionTest {
   private final GarbageCollection blob =
       new GarbageCollection(
           index(),
+          () -> DIRECTORY,
           everywhere(),
           local(),
           () -> held,
@@ -93,6 +101,7 @@ final class GarbageCollectionTest {
     var restarted =
         new GarbageCollection(
             index(),
+            () -> DIRECTORY,
             everywhere(),
             local(),
             () -> held,
@@ -283,8 +292,8 @@ final class GarbageCollectionTest {
             new Class<?>[] {ObjectIndex.class},
             (proxy, method, arguments) ->
                 switch (method.getName()) {
-                  case "groups" -> List.of("region", "zone/elsewhere");
-                  case "leads" -> arguments[0].equals("region");
+                  case "groups" -> List.of("objects", "zone/elsewhere");
+                  case "leads" -> arguments[0].equals("objects");
                   case "garbage" -> listed((Instant) arguments[1], (int) arguments[2]);
                   case "collected" -> {
                     var done = Set.copyOf((List<?>) arguments[1]);

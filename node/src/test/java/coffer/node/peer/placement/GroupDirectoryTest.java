@@ -1,6 +1,7 @@
 package coffer.node.peer.placement;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.GroupDirectory.Group;
@@ -23,6 +24,14 @@ final class GroupDirectoryTest {
   @Test
   void eachScopeHasOneGroupOnAllItsNodes() {
     assertEquals(List.of(REGION, A, B), GroupDirectory.of(NODES).groups());
+  }
+
+  @Test
+  void nameThatDoesNotTellItsScopeIsNotGuessed() {
+    var directory = GroupDirectory.ofNames(List.of("region", "objects", "zone/b"));
+    assertEquals(List.of(REGION.scope(), B.scope()), directory.scopes());
+    assertEquals(B.scope(), directory.scopeOf("zone/b"));
+    assertThrows(IllegalStateException.class, () -> directory.scopeOf("objects"));
   }
 
   @Test
