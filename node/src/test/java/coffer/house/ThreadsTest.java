@@ -55,7 +55,7 @@ final class ThreadsTest {
           AdminApi JobCalls SqsEndpoint ForwardedMessages Webhooks SiteTrial BlobRead Feeds
           TraceRoutes MembershipHandler Greetings JoinServer CapacityCalls RecoveryHandler IndexNode
           RotationMember OwnShare PeerSurvey GroupHistories MembershipChanges Rewrapping ReencryptObject
-          VacantPartitions\
+          VacantPartitions ListHandler\
           """,
           "the parts of one run or transfer, side by side",
           """

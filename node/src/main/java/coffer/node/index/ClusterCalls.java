@@ -108,6 +108,10 @@ final class ClusterCalls {
     return settings.self().raftPeer();
   }
 
+  PeerCalls peers() {
+    return settings.calls();
+  }
+
   GroupHistories histories() {
     return histories;
   }

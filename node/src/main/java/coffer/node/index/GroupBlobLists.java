@@ -1,131 +1,84 @@
 package coffer.node.index;
 
-import coffer.node.index.database.GroupBlobs;
-import coffer.node.index.row.ListEntry;
-import coffer.node.index.row.StoredShare;
+import coffer.node.peer.PeerHandler;
 import coffer.node.peer.partition.BlobList;
-import coffer.node.peer.partition.CheckedBlobList;
-import coffer.node.peer.partition.Digest;
-import coffer.node.peer.partition.ListedBlob;
-import coffer.node.peer.partition.Share;
-import coffer.node.peer.placement.Partitions;
-import coffer.node.peer.placement.Scope;
+import coffer.node.peer.partition.DirectoryBlobList;
+import coffer.node.peer.partition.MergedBlobList;
+import coffer.node.peer.partition.remote.ListHandler;
+import coffer.node.peer.partition.remote.Purpose;
+import coffer.node.peer.partition.remote.RemoteBlobList;
+import coffer.node.peer.placement.GroupDirectory.Group;
+import coffer.node.runtime.clock.SteadyClock;
+import java.time.Clock;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
-/** The blobs of the groups that this node has a replica of, as one list. */
-public final class GroupBlobLists implements BlobList {
-  private final Supplier<CompletionStage<Void>> barrier;
-  private final List<Group> groups;
+/** The lists of blobs that a node reads and serves. */
+public final class GroupBlobLists {
+  private GroupBlobLists() {}
 
-  private record Group(Scope scope, GroupBlobs blobs) {
-    ListedBlob listed(String blobId, ListEntry entry) {
-      return new ListedBlob(scope, blobId, entry.storedBytes(), !entry.live());
-    }
-
-    List<Digest> digests(Share share) {
-      var layout = share.map().layout(scope).filter(any -> scope.contains(share.node()));
-      if (layout.isEmpty()) {
-        return blobs.digests(StoredShare.of(share, scope));
-      }
-      var split = blobs.split(StoredShare.CODABLE);
-      return IntStream.range(0, Partitions.COUNT)
-          .mapToObj(
-              at -> share.digest(layout.get(), at, split.get(at).all(), split.get(at).shared()))
-          .toList();
-    }
+  /**
+   * The blobs of the groups that the node has a replica of. A blob that this list lacks may still
+   * be needed, so it is not for the repair or the sweep.
+   */
+  public static BlobList own(IndexNode index) {
+    return of(GroupRows.of(index), index::caughtUp);
   }
 
   /**
-   * @param barrier completes when the rows here are as new as the leaders'
+   * The blobs of some replicas, as one list.
+   *
+   * @param barrier completes when all their rows are as new as the leaders'
    */
-  public GroupBlobLists(List<GroupRows> rows, Supplier<CompletionStage<Void>> barrier) {
-    this.barrier = barrier;
-    groups = rows.stream().map(one -> new Group(one.scope(), one.listed())).toList();
+  public static BlobList of(List<GroupRows> groups, Supplier<CompletionStage<Void>> barrier) {
+    var parts = new ArrayList<BlobList>();
+    for (var rows : groups) {
+      // The barrier of the first stands for all, so that the leaders are asked side by side.
+      parts.add(
+          new GroupBlobList(
+              rows, parts.isEmpty() ? barrier : () -> CompletableFuture.completedStage(null)));
+    }
+    return new MergedBlobList(parts);
   }
 
-  /** The list of all groups that may place blobs on the node, without a state of its own. */
+  /** The blobs of all groups that may place blobs on the node, wherever their rows are. */
   public static BlobList of(IndexNode index) {
-    var rows = GroupRows.of(index);
-    var self = index.view().self();
-    return new CheckedBlobList(
-        new GroupBlobLists(rows, index::caughtUp),
-        rows.stream().map(GroupRows::group).collect(Collectors.toUnmodifiableSet()),
-        () -> index.directory().placingOn(self));
+    return of(index, Purpose.REPAIR);
   }
 
-  @Override
-  public boolean complete() {
-    return groups.stream().allMatch(group -> group.blobs.complete());
+  /** The same list for a caller that deletes the blobs which it lacks. */
+  public static BlobList forSweep(IndexNode index) {
+    return of(index, Purpose.SWEEP);
   }
 
-  @Override
-  public void catchUp() {
-    try {
-      barrier.get().toCompletableFuture().get();
-    } catch (ExecutionException failed) {
-      throw new IllegalStateException("the index cannot catch up with its leaders", failed);
-    } catch (InterruptedException stopping) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while the index catches up", stopping);
-    }
+  private static BlobList of(IndexNode index, Purpose purpose) {
+    return new DirectoryBlobList(
+        index.view(),
+        own(index),
+        index.replicas().stream().map(IndexNode.Replica::group).collect(Collectors.toSet()),
+        group -> remote(index, group, purpose));
   }
 
-  @Override
-  public List<Digest> digests() {
-    return sum(group -> group.blobs.digests());
+  /** The blobs of a group, as its holders tell them. */
+  public static BlobList remote(IndexNode index, Group group, Purpose purpose) {
+    return new RemoteBlobList(
+        group, purpose, index.view(), index.peers(), SteadyClock.from(Clock.systemUTC()));
   }
 
-  @Override
-  public List<Digest> digests(Share share) {
-    return sum(group -> group.digests(share));
-  }
-
-  private List<Digest> sum(Function<Group, List<Digest>> digests) {
-    var sum = new ArrayList<>(Collections.nCopies(Partitions.COUNT, Digest.EMPTY));
-    for (var group : groups) {
-      var more = digests.apply(group);
-      for (int partition = 0; partition < Partitions.COUNT; partition++) {
-        sum.set(partition, sum.get(partition).plus(more.get(partition)));
-      }
-    }
-    return sum;
-  }
-
-  @Override
-  public List<ListedBlob> page(int partition, Optional<String> after, int limit) {
-    return groups.stream()
-        .flatMap(
-            group ->
-                group.blobs.page(partition, after, limit).stream()
-                    .map(blob -> group.listed(blob.blobId(), blob.entry())))
-        .sorted(Comparator.comparing(ListedBlob::blobId))
-        .limit(limit)
-        .toList();
-  }
-
-  @Override
-  public Optional<ListedBlob> find(String blobId) {
-    return groups.stream()
-        .flatMap(group -> group.blobs.find(blobId).map(of -> group.listed(blobId, of)).stream())
-        .findFirst();
-  }
-
-  @Override
-  public Set<String> namedByRows(Set<String> blobIds) {
-    var named = new HashSet<String>();
-    groups.forEach(group -> named.addAll(group.blobs.namedByRows(blobIds)));
-    return named;
+  /** The answers to nodes without a replica, for {@link ListHandler#PATH}. */
+  public static PeerHandler handler(IndexNode index) {
+    var groups = GroupRows.of(index);
+    return new ListHandler(
+        name ->
+            groups.stream()
+                .filter(rows -> rows.group().equals(name))
+                // Without a layout, the replica keeps up the digests of its own share instead.
+                .filter(rows -> index.view().map().layout(rows.scope()).isPresent())
+                .findFirst()
+                .map(rows -> new GroupBlobList(rows, () -> index.caughtUp(name))));
   }
 }

@@ -88,7 +88,10 @@ public final class GroupRows {
     this(group, Scope.parse(group), rows, () -> Doubts.NONE);
   }
 
-  private GroupRows(String group, Scope scope, IndexRows rows, Supplier<Doubts> doubts) {
+  /**
+   * @param doubts about the group's replicas; it must not block
+   */
+  public GroupRows(String group, Scope scope, IndexRows rows, Supplier<Doubts> doubts) {
     this.scope = scope;
     this.doubts = doubts;
     this.group = group;
@@ -122,6 +125,11 @@ public final class GroupRows {
   /** Whether another replica has applied other entries; never blocks. */
   public boolean diverged() {
     return !doubts.get().diverged().isEmpty();
+  }
+
+  /** Whether any replica has applied other entries, or has lost some; never blocks. */
+  boolean isDoubted() {
+    return !doubts.get().equals(Doubts.NONE);
   }
 
   /** What is known of damage; never blocks. */

@@ -386,7 +386,17 @@ public final class IndexNode implements AutoCloseable {
 
   /** The same for the region alone. */
   public CompletionStage<Void> regionCaughtUp() {
-    return RowCatchUp.of(Map.of(REGION, Objects.requireNonNull(rows.get(REGION))), calls);
+    return caughtUp(REGION);
+  }
+
+  /** The same for one of this node's replicas. */
+  CompletionStage<Void> caughtUp(String group) {
+    return RowCatchUp.of(Map.of(group, Objects.requireNonNull(rows.get(group))), calls);
+  }
+
+  /** The calls to other nodes. */
+  PeerCalls peers() {
+    return cluster.map(ClusterCalls::peers).orElse(PeerCalls.NONE);
   }
 
   /**

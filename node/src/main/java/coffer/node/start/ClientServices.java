@@ -446,7 +446,7 @@ final class ClientServices {
             held,
             new GarbageCheck(
                 NodeHolds.start(reads, base, housekeeping, metrics),
-                GroupBlobLists.of(base.index()),
+                GroupBlobLists.own(base.index()),
                 base.disk().violations()),
             base.others().isEmpty(),
             settings.lifecycle(),

@@ -10,6 +10,7 @@ import coffer.node.index.GroupBlobLists;
 import coffer.node.index.IndexNode;
 import coffer.node.index.log.raft.LeadershipTransfer;
 import coffer.node.peer.Members;
+import coffer.node.peer.partition.remote.ListHandler;
 import coffer.node.runtime.clock.SteadyClock;
 import coffer.node.runtime.dispatch.SerialExecutor;
 import coffer.node.runtime.pace.Work;
@@ -152,6 +153,7 @@ final class ClusterServices implements AutoCloseable {
     // First: without it, this node would pass for one of an earlier release.
     healing.handlers().forEach(server::register);
     server.register("/" + ChunkHandler.PREFIX, blobs.handler());
+    server.register(ListHandler.PATH, GroupBlobLists.handler(index));
     health.start();
     layouts.start(server);
     server.register(

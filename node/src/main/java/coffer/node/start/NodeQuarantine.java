@@ -19,7 +19,7 @@ final class NodeQuarantine {
     return new KeptQuarantine(
         settings.data(),
         disk,
-        GroupBlobLists.of(index),
+        GroupBlobLists.forSweep(index),
         Optional.of(index.view()),
         settings.lifecycle().quarantine(),
         SteadyClock.from(clock),

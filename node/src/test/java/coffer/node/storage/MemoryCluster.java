@@ -6,6 +6,7 @@ import coffer.node.peer.PeerHandler;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.Code;
+import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.Layout;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Scope;
@@ -41,6 +42,9 @@ import java.util.stream.Collectors;
 public final class MemoryCluster {
   public static final Scope REGION = new Scope.Region();
 
+  /** The name of the group that {@link #objectsOn} adds to the directory. */
+  public static final String OBJECTS = "objects";
+
   public final List<Node> nodes = new ArrayList<>();
   public final ManualTime time = new ManualTime();
   public final MemoryNetwork network = new MemoryNetwork(this);
@@ -51,6 +55,9 @@ public final class MemoryCluster {
   public Optional<Layout> layout = Optional.empty();
 
   public final Map<Node, ClusterMap> stale = new HashMap<>();
+
+  /** The nodes that hold a second group of the region; none if there is no such group. */
+  public List<Node> objectsOn = List.of();
 
   /** The IDs of the nodes that are marked out. */
   public final Set<String> out = new HashSet<>();
@@ -175,7 +182,16 @@ public final class MemoryCluster {
 
   /** Returns the map of the nodes that are up to date. */
   public ClusterMap map() {
-    return new ClusterMap(members(), out, layout.map(one -> Map.of(REGION, one)).orElse(Map.of()));
+    var groups = new ArrayList<>(GroupDirectory.of(members()).groups());
+    if (!objectsOn.isEmpty()) {
+      var holders = objectsOn.stream().map(Node::id).collect(Collectors.toSet());
+      groups.add(new GroupDirectory.Group(OBJECTS, REGION, holders));
+    }
+    return new ClusterMap(
+        members(),
+        out,
+        layout.map(one -> Map.of(REGION, one)).orElse(Map.of()),
+        new GroupDirectory(groups));
   }
 
   /** Sets a layout in which shard n and copy n go to node n, or round the nodes again. */

@@ -119,7 +119,7 @@ final class BackgroundWork implements AutoCloseable {
     // Rows that wait for their replacement have no list either, and a condition of their own.
     boolean repairing =
         groups.stream().anyMatch(group -> group.damage() == GroupRows.Damage.REPAIRING);
-    return repairing || GroupBlobLists.of(parts.index()).complete()
+    return repairing || GroupBlobLists.own(parts.index()).complete()
         ? Optional.empty()
         : Optional.of(new Activity(Kind.LIST_BUILD.label(), null, null, null, null));
   }

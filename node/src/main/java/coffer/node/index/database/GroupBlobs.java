@@ -2,14 +2,20 @@ package coffer.node.index.database;
 
 import coffer.kms.stage.Reason;
 import coffer.node.index.database.BlobListWriter.Edition;
+import coffer.node.index.row.BlobMention;
 import coffer.node.index.row.CorruptRowException;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.ListEntry;
 import coffer.node.index.row.PartitionSummary;
 import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.StoredShare;
+import coffer.node.peer.partition.Cut;
 import coffer.node.peer.partition.Digest;
+import coffer.node.peer.partition.Horizon;
 import coffer.node.peer.partition.IncompleteListException;
+import coffer.node.peer.partition.ListedBlob;
+import coffer.node.peer.partition.SplitDigest;
+import coffer.node.peer.partition.remote.ReplicaList;
 import coffer.node.peer.placement.Partitions;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -172,8 +178,7 @@ public final class GroupBlobs {
         part = shared.test(blobId) ? part.plus(Digest.of(blobId)) : part;
       }
     }
-    var summary = view.get(PartitionSummary.key(partition)).map(PartitionSummary::decode);
-    if (!all.equals(summary.orElse(PartitionSummary.EMPTY).all())) {
+    if (!all.equals(summary(view, partition).all())) {
       throw new CorruptRowException("partition " + partition + " does not add up to its digest");
     }
     return new Sums(all, part);
@@ -190,19 +195,55 @@ public final class GroupBlobs {
           if (after.isEmpty()) {
             sums(view, partition, blobId -> false);
           }
-          var page = new ArrayList<Listed>();
-          try (var cursor = view.cursor()) {
-            cursor.seek(
-                after
-                    .map(id -> RowKeys.join(ListEntry.key(partition, id), new byte[1]))
-                    .orElseGet(() -> ListEntry.prefix(partition)));
-            for (; page.size() < limit && cursor.valid(); cursor.next()) {
-              page.add(
-                  new Listed(ListEntry.blobId(cursor.key()), ListEntry.decode(cursor.value())));
-            }
-          }
-          return page;
+          return page(view, partition, after, limit);
         });
+  }
+
+  private static List<Listed> page(
+      IndexView view, int partition, Optional<String> after, int limit) {
+    var page = new ArrayList<Listed>();
+    try (var cursor = view.cursor()) {
+      cursor.seek(
+          after
+              .map(id -> RowKeys.join(ListEntry.key(partition, id), new byte[1]))
+              .orElseGet(() -> ListEntry.prefix(partition)));
+      for (; page.size() < limit && cursor.valid(); cursor.next()) {
+        page.add(new Listed(ListEntry.blobId(cursor.key()), ListEntry.decode(cursor.value())));
+      }
+    }
+    return page;
+  }
+
+  /**
+   * A partition's newest blobs and the digests of the others, from one snapshot. Empty if the
+   * newest are too many, or the digest of the codable blobs is not kept up yet.
+   *
+   * @param listed gives an entry its scope
+   */
+  public Optional<Cut<SplitDigest>> cut(
+      int partition, Horizon horizon, Function<Listed, ListedBlob> listed) {
+    return read(
+        partition,
+        view -> {
+          var summary = summary(view, partition);
+          var codable = summary.of(StoredShare.CODABLE);
+          var newest =
+              horizon.newest((after, most) -> page(view, partition, after, most), Listed::blobId);
+          if (codable.isEmpty() || newest.isEmpty()) {
+            return Optional.empty();
+          }
+          var older = new SplitDigest(summary.all(), codable.get());
+          for (var blob : newest.get()) {
+            older = older.without(blob.blobId());
+          }
+          return Optional.of(new Cut<>(older, newest.get().stream().map(listed).toList()));
+        });
+  }
+
+  private static PartitionSummary summary(IndexView view, int partition) {
+    return view.get(PartitionSummary.key(partition))
+        .map(PartitionSummary::decode)
+        .orElse(PartitionSummary.EMPTY);
   }
 
   public Optional<ListEntry> find(String blobId) {
@@ -229,6 +270,20 @@ public final class GroupBlobs {
     // A restore may have added a row behind the walk.
     blobIds.stream().filter(blobId -> find(blobId).isPresent()).forEach(named::add);
     return of(edition, named);
+  }
+
+  /**
+   * One step of the walk of {@link #namedByRows}, for a caller on another node.
+   *
+   * @param from no bytes to begin, or where the last step has ended
+   */
+  public ReplicaList.Scanned scan(byte[] from) {
+    if (from.length > 0 && from[0] != RowKeys.EXTENT && from[0] != RowKeys.GARBAGE_BLOB) {
+      throw new IllegalArgumentException("no scan of the rows of blobs has this position");
+    }
+    var edition = whole();
+    var page = audit.mentions(from.length == 0 ? BlobMention.first() : from);
+    return of(edition, new ReplicaList.Scanned(page.found(), page.next()));
   }
 
   /** Whether an extent or a garbage row names a blob; reads them up to the first, not the list. */

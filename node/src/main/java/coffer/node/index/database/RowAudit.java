@@ -67,18 +67,23 @@ final class RowAudit {
       if (Thread.currentThread().isInterrupted()) {
         throw new IllegalStateException("interrupted while reading the rows of blobs");
       }
-      var from = at.get();
-      var page =
-          page(
-              from,
-              BlobMention.endOfKind(from),
-              (view, row) -> BlobMention.in(row.key(), row.value()).map(BlobMention::blobId));
+      var page = mentions(at.get());
       if (!page.found().stream().allMatch(visitor)) {
         return false;
       }
-      at = page.next().or(() -> BlobMention.afterKind(from));
+      at = page.next();
     }
     return true;
+  }
+
+  /** One step of {@link #visit}, from the key of an extent or a garbage row. */
+  RowPage<String> mentions(byte[] from) {
+    var page =
+        page(
+            from,
+            BlobMention.endOfKind(from),
+            (view, row) -> BlobMention.in(row.key(), row.value()).map(BlobMention::blobId));
+    return new RowPage<>(page.found(), page.next().or(() -> BlobMention.afterKind(from)));
   }
 
   /** As {@link GroupBlobs#audit}. */

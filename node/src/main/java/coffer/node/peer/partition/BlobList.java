@@ -36,6 +36,32 @@ public interface BlobList {
 
   Optional<ListedBlob> find(String blobId);
 
+  /** The entries of those of the blobs that have one. Saves calls if the rows are elsewhere. */
+  default List<ListedBlob> findAll(List<String> blobIds) {
+    return blobIds.stream().flatMap(blobId -> find(blobId).stream()).toList();
+  }
+
+  /** Present if pages come from other nodes, so that a {@link #cut} should be tried first. */
+  default Optional<Horizon> horizon() {
+    return Optional.empty();
+  }
+
+  /**
+   * A partition's newest blobs, and the digest of the share's pieces of all others. Empty if that
+   * would take more than a few reads.
+   */
+  default Optional<Cut<Digest>> cut(Share share, int partition, Horizon horizon) {
+    return Optional.empty();
+  }
+
+  /**
+   * The list of the groups as they are now, which gives no more answers once these change. Take it
+   * for work whose conclusion rests on several answers.
+   */
+  default BlobList pinned() {
+    return this;
+  }
+
   /**
    * Those of the blobs that the rows themselves name, whatever the list says: the last look before
    * copies are deleted for good. Reads every extent, so ask for many blobs at once.

@@ -1,32 +1,32 @@
 package coffer.node.peer.partition;
 
-import coffer.node.peer.placement.GroupDirectory;
+import coffer.node.peer.placement.GroupDirectory.Group;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * A list of the blobs of some groups, which answers only while no other group may place blobs on
- * this node. The sweep would take the blobs of such a group for orphans. The check follows each
- * answer, so it also notices a group that was added during a barrier or a long scan.
+ * A list that answers only while it covers exactly the groups that may place blobs on this node.
+ * The sweep would take the blobs of any other group for orphans. The check follows each answer, so
+ * it also notices a group that was added or moved during a barrier or a long scan.
  *
- * @param covered the names of the groups whose blobs {@code list} has
- * @param required the groups that may place blobs on this node now; it must not block
+ * @param covered the groups that {@code list} has besides those with a replica on this node
+ * @param required the groups without a replica here that may place blobs here now; it must not
+ *     block
  */
-public record CheckedBlobList(
-    BlobList list, Set<String> covered, Supplier<List<GroupDirectory.Group>> required)
+public record CheckedBlobList(BlobList list, List<Group> covered, Supplier<List<Group>> required)
     implements BlobList {
 
   @Override
   public boolean complete() {
-    return list.complete() && uncovered().isEmpty();
+    return list.complete() && covered.equals(required.get());
   }
 
   @Override
   public void catchUp() {
     list.catchUp();
-    requireAllGroups();
+    requireSameGroups();
   }
 
   @Override
@@ -50,27 +50,33 @@ public record CheckedBlobList(
   }
 
   @Override
+  public List<ListedBlob> findAll(List<String> blobIds) {
+    return checked(list.findAll(blobIds));
+  }
+
+  @Override
+  public Optional<Horizon> horizon() {
+    return list.horizon();
+  }
+
+  @Override
+  public Optional<Cut<Digest>> cut(Share share, int partition, Horizon horizon) {
+    return checked(list.cut(share, partition, horizon));
+  }
+
+  @Override
   public Set<String> namedByRows(Set<String> blobIds) {
     return checked(list.namedByRows(blobIds));
   }
 
   private <T> T checked(T answer) {
-    requireAllGroups();
+    requireSameGroups();
     return answer;
   }
 
-  private void requireAllGroups() {
-    var group = uncovered();
-    if (group.isPresent()) {
-      throw new IllegalStateException(
-          "this node may have blobs of the group " + group.get() + ", but no replica of its rows");
+  private void requireSameGroups() {
+    if (!covered.equals(required.get())) {
+      throw new IllegalStateException("the groups that may have blobs on this node have changed");
     }
-  }
-
-  private Optional<String> uncovered() {
-    return required.get().stream()
-        .map(GroupDirectory.Group::name)
-        .filter(name -> !covered.contains(name))
-        .findFirst();
   }
 }

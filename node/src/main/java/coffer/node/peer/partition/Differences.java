@@ -3,6 +3,7 @@ package coffer.node.peer.partition;
 import coffer.node.peer.placement.Partitions;
 import coffer.node.peer.placement.PieceId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -37,12 +38,14 @@ public final class Differences {
   }
 
   /** For a node that should hold one copy of each blob. */
-  public static Differences of(BlobList list, Catalogue catalogue) {
+  public static Differences of(BlobList blobs, Catalogue catalogue) {
+    var list = blobs.pinned();
     list.catchUp();
     return new Differences(list, catalogue, Optional.empty(), catalogue.digests(), list.digests());
   }
 
-  public static Differences of(BlobList list, Catalogue catalogue, Share share) {
+  public static Differences of(BlobList blobs, Catalogue catalogue, Share share) {
+    var list = blobs.pinned();
     list.catchUp();
     // After a change of the share this one takes long, and the other would be old by then.
     var listed = list.digests(share);
@@ -82,11 +85,58 @@ public final class Differences {
         .findFirst();
   }
 
-  /**
-   * The differences in a partition, in the order of the pieces' texts. Merges the pages of both
-   * sides only until one piece explains the rest of the digest.
-   */
+  /** The differences in a partition, in the order of the pieces' texts. */
   public List<Difference> in(int partition) {
+    return amongNewest(partition).orElseGet(() -> byPages(partition));
+  }
+
+  /**
+   * As {@link #in}, from a new look at the digests without the newest blobs and at these blobs.
+   * Empty if the list has no {@link Horizon}, or if more than one older piece differs.
+   */
+  public Optional<List<Difference>> amongNewest(int partition) {
+    var differing = digest(partition);
+    if (differing.equals(Digest.EMPTY)) {
+      return Optional.of(List.of());
+    }
+    return list.horizon()
+        .filter(_ -> Math.abs(differing.count()) <= Horizon.NEWEST_MAX)
+        .flatMap(
+            horizon ->
+                share
+                    .flatMap(own -> list.cut(own, partition, horizon))
+                    .flatMap(cut -> against(cut, partition, horizon)));
+  }
+
+  private Optional<List<Difference>> against(Cut<Digest> cut, int partition, Horizon horizon) {
+    var all = catalogue.digests().get(partition);
+    var newest =
+        horizon.newest((after, most) -> catalogue.page(partition, after, most), HeldBlob::blobId);
+    if (newest.isEmpty()) {
+      return Optional.empty();
+    }
+    var found = new ArrayList<Difference>();
+    var older = newest.get().stream().map(HeldBlob::digest).reduce(all, Digest::minus);
+    var rest = cut.older().minus(older);
+    if (!rest.equals(Digest.EMPTY)) {
+      var one = single(partition, rest);
+      if (one.isEmpty()) {
+        return Optional.empty();
+      }
+      // A new piece can only be one that has arrived since the catalogue's digest was read.
+      one.filter(piece -> !horizon.isNew(piece.pieceId())).ifPresent(found::add);
+    }
+    var listing = Cursor.over(cut.newest(), ListedBlob::blobId);
+    var holding = Cursor.over(newest.get(), HeldBlob::blobId);
+    for (var more = next(listing, holding); !more.isEmpty(); more = next(listing, holding)) {
+      found.addAll(more);
+    }
+    found.sort(Comparator.comparing(Difference::pieceId));
+    return Optional.of(found);
+  }
+
+  /** Merges the pages of both sides only until one piece explains the rest of the digest. */
+  private List<Difference> byPages(int partition) {
     var found = new ArrayList<Difference>();
     var listing = new Cursor<>(after -> list.page(partition, after, PAGE), ListedBlob::blobId);
     var holding = new Cursor<>(after -> catalogue.page(partition, after, PAGE), HeldBlob::blobId);
@@ -178,6 +228,10 @@ public final class Differences {
     Cursor(Function<Optional<String>, List<T>> pages, Function<T, String> id) {
       this.pages = pages;
       this.id = id;
+    }
+
+    static <T> Cursor<T> over(List<T> entries, Function<T, String> id) {
+      return new Cursor<>(after -> after.isEmpty() ? entries : List.of(), id);
     }
 
     /** The id of the next entry, or {@link #END}. */

@@ -132,10 +132,12 @@ public final class Quarantine {
    */
   long sweep(LeftBehind rule, BooleanSupplier held) {
     var catalogue = local.catalogue();
-    var found = differences();
+    // The groups that deny a blob in the end must be those that were asked from the beginning.
+    var asked = index.pinned();
+    var found = differences(asked);
     long pieces = Math.min(rule.piecesMax(), catalogue.totals().blobs());
     // With several pieces of each blob here, their number would make a loss look small.
-    long blobs = index.digests().stream().mapToLong(Digest::count).sum();
+    long blobs = asked.digests().stream().mapToLong(Digest::count).sum();
     skipped.clear();
     var review = new Review(list);
     for (int partition = 0; partition < Partitions.COUNT; partition++) {
@@ -149,7 +151,7 @@ public final class Quarantine {
       review.add(partition, unnamed, rule.among(partition, unnamed));
     }
     review(review, Math.min(pieces, blobs));
-    long deleted = deleteDue(found, held);
+    long deleted = deleteDue(asked, found, held);
     if (deleted > 0) {
       LOG.info("deleted {} after the quarantine period", Count.of(deleted, "unreferenced blob"));
     }
@@ -164,9 +166,9 @@ public final class Quarantine {
     return List.copyOf(skipped);
   }
 
-  private Differences differences() {
-    return view.map(own -> Differences.of(index, local.catalogue(), Share.of(own)))
-        .orElseGet(() -> Differences.of(index, local.catalogue()));
+  private Differences differences(BlobList asked) {
+    return view.map(own -> Differences.of(asked, local.catalogue(), Share.of(own)))
+        .orElseGet(() -> Differences.of(asked, local.catalogue()));
   }
 
   /**
@@ -177,7 +179,7 @@ public final class Quarantine {
     if (!canCompare()) {
       return OptionalLong.empty();
     }
-    var found = differences();
+    var found = differences(index);
     return OptionalLong.of(
         IntStream.range(0, Partitions.COUNT)
             .mapToObj(found::unnamed)
@@ -210,7 +212,7 @@ public final class Quarantine {
     }
   }
 
-  private long deleteDue(Differences found, BooleanSupplier held) {
+  private long deleteDue(BlobList asked, Differences found, BooleanSupplier held) {
     var reviewed = list;
     var periodNow = periodNow();
     var due = new ArrayList<String>();
@@ -226,12 +228,12 @@ public final class Quarantine {
         partitions.add(partition);
       }
       if (due.size() >= CONFIRMED_AT_ONCE) {
-        deleted += delete(due, partitions, periodNow, held);
+        deleted += delete(asked, due, partitions, periodNow, held);
         due.clear();
         partitions.clear();
       }
     }
-    return deleted + delete(due, partitions, periodNow, held);
+    return deleted + delete(asked, due, partitions, periodNow, held);
   }
 
   /**
@@ -239,20 +241,24 @@ public final class Quarantine {
    * @param required the period by which the blobs were found to be due
    */
   private long delete(
-      List<String> due, List<Integer> partitions, Duration required, BooleanSupplier held) {
+      BlobList asked,
+      List<String> due,
+      List<Integer> partitions,
+      Duration required,
+      BooleanSupplier held) {
     if (due.isEmpty()) {
       return 0;
     }
     // The list is derived from the rows, so it does not have the last word.
-    index.catchUp();
-    var named = index.namedByRows(Set.copyOf(due));
+    asked.catchUp();
+    var named = asked.namedByRows(Set.copyOf(due));
     var unnamed = due.stream().filter(blob -> !named.contains(blob)).toList();
     if (!named.isEmpty()) {
       LOG.warn(
           "keeping {} that the index references again", Count.of(named.size(), "quarantined blob"));
     }
     // The scan can take hours, and a restore may have begun and ended behind it.
-    index.catchUp();
+    asked.catchUp();
     long deleted = 0;
     for (int from = 0; from < unnamed.size(); from += BATCH) {
       if (held.getAsBoolean()) {
@@ -260,9 +266,8 @@ public final class Quarantine {
         return deleted;
       }
       var batch =
-          closed(unnamed.subList(from, Math.min(unnamed.size(), from + BATCH))).stream()
-              .filter(blob -> index.find(blob).isEmpty())
-              .toList();
+          new ArrayList<>(closed(unnamed.subList(from, Math.min(unnamed.size(), from + BATCH))));
+      asked.findAll(batch).forEach(listed -> batch.remove(listed.blobId()));
       batch.forEach(blob -> requireServed(blob, required));
       local.deleteAll(batch).toCompletableFuture().join();
       deleted += batch.size();

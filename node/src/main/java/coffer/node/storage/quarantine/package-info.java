@@ -22,6 +22,9 @@
  *       themselves, because the list of blobs is only derived from them ({@link Quarantine}).
  *   <li>No sweep begins while the list or the catalogue is incomplete, and nothing is deleted while
  *       a backup or restore runs ({@link Sweep}).
+ *   <li>A blob is unreferenced only if every group that may place blobs here denies it. For a group
+ *       without a replica on this node, {@link coffer.node.peer.partition.remote} says which
+ *       answers count.
  * </ol>
  *
  * <p>{@code Quarantine.requireServed} checks the second and third again before each deletion.

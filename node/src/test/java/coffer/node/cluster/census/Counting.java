@@ -118,7 +118,7 @@ public final class Counting implements AutoCloseable {
     for (var node : cluster.nodes) {
       rows.put(node, new IndexRows(folder.resolve(node.id())));
       var groups = List.of(group(node));
-      var share = new OwnShare(groups, new GroupBlobLists(groups, CompletableFuture::new), node);
+      var share = new OwnShare(groups, GroupBlobLists.of(groups, CompletableFuture::new), node);
       var own = new OwnCopies(node.disk, cluster.repair.copies(node), share);
       var handler = new ClusterCopies(own, node, cluster.network, node.calls);
       copies.put(node, handler);

@@ -324,7 +324,7 @@ final class GroupBlobsTest {
     var layouts = Map.of(REGION, new Layout(1, SlotTable.of(3, turns), shards));
     var share = new Share(members.getFirst(), new ClusterMap(members, Set.of(), layouts));
     var list =
-        new GroupBlobLists(List.of(new GroupRows(REGION.id(), group.rows)), CompletableFuture::new);
+        GroupBlobLists.of(List.of(new GroupRows(REGION.id(), group.rows)), CompletableFuture::new);
 
     assertEquals(
         ListedRows.digests(

@@ -2,102 +2,267 @@ package coffer.node.storage.quarantine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.peer.Member;
-import coffer.node.peer.partition.CheckedBlobList;
+import coffer.kms.stage.Reason;
+import coffer.node.index.database.RemoteRows;
+import coffer.node.index.log.Doubts;
+import coffer.node.peer.partition.DirectoryBlobList;
+import coffer.node.peer.partition.remote.Purpose;
+import coffer.node.peer.partition.remote.RemoteBlobList;
+import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.GroupDirectory;
-import coffer.node.peer.placement.GroupDirectory.Group;
 import coffer.node.peer.placement.Scope;
-import coffer.node.storage.MemoryLocalBlobs;
+import coffer.node.storage.MemoryCluster;
+import coffer.node.storage.MemoryCluster.Node;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** The sweep of a node with one blob that none of its own rows names, beside other groups. */
+/** The sweep of node 3, whose blobs are named by a group on nodes 0 and 1. */
 final class SweepOfGroupsTest {
-  private static final Duration GRACE = Duration.ofMinutes(10);
-  private static final Member SELF = new Member("a", "za", "h", 1, "a", Member.State.ACTIVE, "");
-  private static final Group ELSEWHERE = new Group("objects", new Scope.Region(), Set.of("b"));
+  private static final Duration GRACE = Duration.ofSeconds(20);
+  private static final Duration PERIOD = Duration.ofMinutes(1);
 
-  private Instant now = Instant.parse("2026-01-01T00:00:00Z");
-  private final InstantSource time = () -> now;
-  private final MemoryLocalBlobs disk = new MemoryLocalBlobs(time.withZone(ZoneOffset.UTC));
-  private final List<Group> groups = new ArrayList<>(GroupDirectory.of(List.of(SELF)).groups());
-  private boolean silent;
-  private final CountingBlobList own =
-      new CountingBlobList(
-          () -> {
-            if (silent) {
-              throw new IllegalStateException("a group has no leader");
-            }
-            return List.of();
-          });
-  private final Quarantine quarantine =
-      new Quarantine(
-          disk,
-          new CheckedBlobList(
-              own, Set.of("region", "zone/za"), () -> new GroupDirectory(groups).placingOn(SELF)),
-          Optional.empty(),
-          time);
-  private final Sweep sweep = Sweep.inCluster(quarantine, GRACE, () -> false);
+  private final MemoryCluster cluster = new MemoryCluster(1, 4);
+  private final Node self = cluster.node(3);
+  @AutoClose private RemoteRows rows;
+  private Quarantine quarantine;
+  private Sweep sweep;
 
-  SweepOfGroupsTest() {
-    disk.blobs.put(disk.newBlobId(OptionalLong.of(1), true), List.of(new byte[1]));
+  /** The ways in which the answer of a replica can be missing or stale. */
+  enum Fault {
+    DOWN,
+    KNOWN_TO_BE_SILENT,
+    TIMEOUT,
+    BUSY,
+    EARLIER_RELEASE,
+    NO_REPLICA,
+    BEHIND_OR_WITHOUT_LEADER,
+    REFILLING,
+    DIVERGED,
+    ROLLED_BACK,
+    EMPTY_ANSWER
+  }
+
+  @BeforeEach
+  void open(@TempDir Path folder) {
+    cluster.layOut("123", "", "");
+    rows = new RemoteRows(cluster, 2, folder);
+    quarantine =
+        new Quarantine(
+            self.disk,
+            rows.listOf(self, Purpose.SWEEP),
+            Optional.of(self),
+            PERIOD,
+            cluster.time.clock(),
+            QuarantineList.EMPTY,
+            _ -> {});
+    sweep = Sweep.inCluster(quarantine, GRACE, () -> false);
+  }
+
+  private void set(Fault fault, Node node, boolean on) {
+    var replica = rows.on(node);
+    Runnable change =
+        switch (fault) {
+          case DOWN -> () -> node.down = on;
+          case KNOWN_TO_BE_SILENT -> () -> node.down = node.silent = on;
+          case TIMEOUT ->
+              () -> {
+                node.hangs = _ -> on;
+                cluster.network.answered = (called, _) -> called.timeOut();
+              };
+          case BUSY -> () -> node.busy = _ -> on;
+          case EARLIER_RELEASE -> () -> node.earlierRelease = on;
+          case NO_REPLICA -> () -> replica.gone = on;
+          case BEHIND_OR_WITHOUT_LEADER -> () -> replica.stuck = on;
+          case REFILLING -> () -> replica.refilling(on);
+          case DIVERGED ->
+              () -> replica.doubts = on ? new Doubts(Set.of("x"), Set.of(), false) : Doubts.NONE;
+          case ROLLED_BACK ->
+              () -> replica.doubts = on ? new Doubts(Set.of(), Set.of("x"), false) : Doubts.NONE;
+          case EMPTY_ANSWER -> () -> replica.garbling = body -> on ? new byte[0] : body;
+        };
+    change.run();
+  }
+
+  private String store() {
+    var blob = self.disk.newBlobId(OptionalLong.of(1), true);
+    self.disk.blobs.put(blob, List.of(new byte[1]));
+    return blob;
+  }
+
+  private void commit(String blob) {
+    rows.commit(List.of(blob), 1);
   }
 
   private void sweepAfter(Duration pause) {
-    now = now.plus(pause);
+    cluster.pass(pause);
     sweep.request();
     sweep.run();
   }
 
-  private void takeIn() {
+  /** Returns blobs without a row that have entered the quarantine. */
+  private List<String> quarantined(int count) {
+    var blobs = Stream.generate(this::store).limit(count).toList();
     sweepAfter(GRACE);
-    sweepAfter(GRACE.multipliedBy(2));
+    sweepAfter(GRACE);
+    assertEquals(Set.copyOf(blobs), quarantine.list().entries().keySet());
+    return blobs;
+  }
+
+  /** Has something happen once, right before a replica answers the next such question. */
+  private void before(String question, Runnable event) {
+    rows.beforeAnswer =
+        name -> {
+          if (name.equals(question)) {
+            rows.beforeAnswer = _ -> {};
+            event.run();
+          }
+        };
+  }
+
+  private void assertHeld(Collection<String> blobs) {
+    assertEquals(Set.copyOf(blobs), self.disk.blobs.keySet());
   }
 
   @Test
-  void groupOfAnotherZoneIsNoObstacle() {
-    groups.add(new Group("zone/zb", new Scope.Zone("zb"), Set.of("b")));
-    takeIn();
-    sweepAfter(Quarantine.USUAL_PERIOD);
-    assertEquals(0, disk.blobs.size());
+  void onlyTheBlobThatTheGroupDeniesIsDeleted() {
+    var live =
+        Stream.generate(this::store).limit(20).collect(Collectors.toCollection(ArrayList::new));
+    live.forEach(this::commit);
+    rows.delete(live.getFirst());
+    var unnamed = quarantined(2);
+    live.add(unnamed.getFirst());
+    before("scan", () -> commit(unnamed.getFirst()));
+    sweepAfter(PERIOD);
+    assertHeld(live);
+  }
+
+  /**
+   * With each fault, a blob that is due gets a row which no replica has applied. The last of them
+   * never gets one, and shows that the sweep has stopped.
+   */
+  @ParameterizedTest
+  @EnumSource
+  void faultOfAnyReplicaStopsTheSweep(Fault fault) {
+    var blobs = quarantined(5);
+    var revived = blobs.iterator();
+    for (var node : cluster.objectsOn) {
+      commit(revived.next());
+      set(fault, node, true);
+      if (fault == Fault.KNOWN_TO_BE_SILENT) {
+        sweepAfter(PERIOD);
+      } else {
+        assertThrows(IllegalStateException.class, () -> sweepAfter(PERIOD));
+      }
+      assertHeld(blobs);
+      set(fault, node, false);
+
+      before(
+          "scan",
+          () -> {
+            commit(revived.next());
+            set(fault, node, true);
+          });
+      assertThrows(IllegalStateException.class, () -> sweepAfter(PERIOD));
+      assertHeld(blobs);
+      set(fault, node, false);
+    }
+    sweepAfter(PERIOD);
+    assertHeld(blobs.subList(0, 4));
   }
 
   @Test
-  void groupWithoutAReplicaHereStopsTheSweep() {
-    groups.add(ELSEWHERE);
-    takeIn();
-    sweepAfter(Quarantine.USUAL_PERIOD);
-    assertEquals(1, disk.blobs.size());
-    assertEquals(0, quarantine.state().blobs());
-    assertEquals(OptionalLong.empty(), quarantine.countUnnamedBefore(now));
+  void replicaThatRestartsWithOlderRowsIsNotBelieved() {
+    var live = Stream.generate(this::store).limit(3).toList();
+    live.forEach(this::commit);
+    quarantined(1);
+    for (var question : List.of("digests", "scan", "find")) {
+      before(question, () -> cluster.objectsOn.forEach(node -> rows.on(node).restart()));
+      var refusal = assertThrows(IllegalStateException.class, () -> sweepAfter(PERIOD));
+      assertTrue(
+          Reason.of(refusal).endsWith("it has restarted since its barrier"), Reason.of(refusal));
+      assertEquals(1, quarantine.state().blobs());
+      assertEquals(4, self.disk.blobs.size());
+    }
+    sweepAfter(PERIOD);
+    assertHeld(live);
   }
 
   @Test
-  void groupThatAppearsDuringTheLastScanStopsTheDeletion() {
-    takeIn();
-    own.afterScan = () -> groups.add(ELSEWHERE);
-    var refusal =
-        assertThrows(IllegalStateException.class, () -> sweepAfter(Quarantine.USUAL_PERIOD));
-    assertEquals(
-        "this node may have blobs of the group objects, but no replica of its rows",
-        refusal.getMessage());
-    assertEquals(1, disk.blobs.size());
+  void changeOfTheDirectoryStopsTheDeletion() {
+    var blobs = quarantined(1);
+    var both = cluster.objectsOn;
+    var one = both.subList(0, 1);
+    List<Node> none = List.of();
+    for (var change : List.of(List.of(both, one), List.of(one, both), List.of(both, none))) {
+      cluster.objectsOn = change.getFirst();
+      before("scan", () -> cluster.objectsOn = change.getLast());
+      var refusal = assertThrows(IllegalStateException.class, () -> sweepAfter(PERIOD));
+      assertEquals(
+          "the groups that may have blobs on this node have changed", refusal.getMessage());
+      assertHeld(blobs);
+    }
   }
 
   @Test
-  void groupThatFallsSilentStopsTheDeletion() {
-    takeIn();
-    own.afterScan = () -> silent = true;
+  void groupThatAppearsDuringTheScanOfTheOwnRowsStopsTheDeletion() {
+    var holders = cluster.objectsOn;
+    cluster.objectsOn = List.of();
+    var own = new CountingBlobList(List::of);
+    var list =
+        new DirectoryBlobList(
+            self,
+            own,
+            Set.of("region", "zone/zone0"),
+            group ->
+                new RemoteBlobList(
+                    group, Purpose.SWEEP, self, cluster.network, cluster.time.clock()));
+    quarantine = new Quarantine(self.disk, list, Optional.of(self), cluster.time.clock());
+    sweep = Sweep.inCluster(quarantine, GRACE, () -> false);
+    var blobs = quarantined(1);
+    assertEquals(List.of(), rows.questions, "a node that has all rows asks nobody");
+
+    own.afterScan = () -> cluster.objectsOn = holders;
     assertThrows(IllegalStateException.class, () -> sweepAfter(Quarantine.USUAL_PERIOD));
-    assertEquals(1, disk.blobs.size());
+    assertHeld(blobs);
+  }
+
+  @Test
+  void replicaOnAnUnknownNodeStopsTheSweepAndAGroupOfAnotherZoneDoesNot() {
+    var blobs = quarantined(1);
+    var map = cluster.map();
+    Consumer<Scope> addGroup =
+        scope -> {
+          var groups = new ArrayList<>(map.directory().groups());
+          groups.add(new GroupDirectory.Group("more", scope, Set.of("unknown")));
+          cluster.stale.put(
+              self,
+              new ClusterMap(map.members(), map.out(), map.layouts(), new GroupDirectory(groups)));
+        };
+    addGroup.accept(MemoryCluster.REGION);
+    sweepAfter(PERIOD);
+    assertHeld(blobs);
+    assertEquals(OptionalLong.empty(), quarantine.countUnnamedBefore(Instant.MAX));
+
+    addGroup.accept(new Scope.Zone("elsewhere"));
+    sweepAfter(PERIOD);
+    assertHeld(List.of());
   }
 }

@@ -4,6 +4,7 @@ import static coffer.node.storage.MemoryCluster.REGION;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import coffer.node.peer.PeerHandler;
+import coffer.node.peer.partition.BlobList;
 import coffer.node.peer.partition.ListedBlob;
 import coffer.node.peer.placement.Placement;
 import coffer.node.runtime.pace.Throttle;
@@ -43,6 +44,9 @@ public final class ManualRepair {
 
   /** The lengths of the blobs that are not {@link #LENGTH} long. */
   final Map<String, Long> lengths = new HashMap<>();
+
+  /** The lists by which some nodes repair in place of {@link #list}. */
+  final Map<Node, BlobList> lists = new HashMap<>();
 
   private final MemoryCluster cluster;
   private final Map<Node, Healing> healing = new HashMap<>();
@@ -91,7 +95,7 @@ public final class ManualRepair {
                     node.calls,
                     cluster.network,
                     node,
-                    list,
+                    lists.getOrDefault(node, list),
                     new LocalCopies(node.disk, Optional.empty(), new Workers()),
                     bytes -> throttle.take(bytes)),
                 HealingSettings.usual(),
