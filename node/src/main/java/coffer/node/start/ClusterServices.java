@@ -175,7 +175,8 @@ final class ClusterServices implements AutoCloseable {
     parts.push(quarantine::close);
     parts.push(healing::close);
     parts.push(health::close);
-    events.onBlob((group, blob) -> healing.applied(index.directory().scopeOf(group), blob));
+    events.onBlob(healing::appliedIn);
+    healing.sendNoticesOf(index.index()::leads);
     events.onReload(healing::requestComparison);
     var flush = workers.every(FLUSH_PAUSE, "flushing the region's rows", index::flushRegion);
     events.onKeysOrMembers(() -> flush.wakeIn(KEYS_FLUSH_PAUSE));

@@ -54,7 +54,7 @@ final class StandaloneHealing implements DamageReports, AutoCloseable {
                 opened.pacing().throttle(Work.REPAIR)),
             HealingSettings.usual(),
             SteadyClock.from(opened.clock()));
-    index.events().onBlob((group, blob) -> started.applied(index.directory().scopeOf(group), blob));
+    index.events().onBlob(started::appliedIn);
     index.events().onReload(started::requestComparison);
     started.start(opened.workers());
     healing = Optional.of(started);

@@ -29,6 +29,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The repair of a node's pieces, which restores redundancy before a second failure needs it. The
@@ -59,10 +60,12 @@ public final class Healing implements DamageReports, AutoCloseable {
   private final Comparisons comparisons;
   private final RepairHandler handler;
   private final Departure departure;
+  private final BlobNotices notices;
   private final AppliedBlobs applied = new AppliedBlobs();
   private final Shortfall shortfall = new Shortfall();
   private final AtomicLong suspected = new AtomicLong();
   private Consumer<String> leftOpen = blobId -> {};
+  private Predicate<String> leads = group -> false;
 
   /**
    * What the repair works with.
@@ -127,6 +130,7 @@ public final class Healing implements DamageReports, AutoCloseable {
     schedule = new ComparisonSchedule(routine, settings.quiet(), clock);
     var pieces = new Pieces(local, parts.calls(), view);
     var holders = new Holders(pieces, view);
+    notices = new BlobNotices(view, parts.peers());
     handler = new RepairHandler(local, view, parts.copies());
     var calls = new RepairCalls(parts.peers(), pieces, view, handler);
     var confirmation = new Confirmation(holders, calls);
@@ -168,9 +172,21 @@ public final class Healing implements DamageReports, AutoCloseable {
     leftOpen = listener;
   }
 
+  /**
+   * @param leading whether this node leads the group of a name, and so tells nodes without a
+   *     replica of their new blobs; set before {@link #start}
+   */
+  public void sendNoticesOf(Predicate<String> leading) {
+    leads = leading;
+  }
+
   /** The answers to the repair of other nodes, by the path to register them for. */
   public Map<String, PeerHandler> handlers() {
-    return Map.of(RepairHandler.PATH, handler);
+    return Map.of(
+        RepairHandler.PATH,
+        handler,
+        BlobNotices.PATH,
+        new BlobNotices.Receiver(this::applied, schedule::again));
   }
 
   /** Starts the repair, with a comparison. */
@@ -192,7 +208,13 @@ public final class Healing implements DamageReports, AutoCloseable {
     comparing.ifPresent(Worker::wake);
   }
 
-  /** Reports that a row that refers to the blob was applied here. Never blocks. */
+  /** Reports that a row of the group that refers to the blob was applied here. Never blocks. */
+  public void appliedIn(String group, String blobId) {
+    applied(view.map().directory().scopeOf(group), blobId);
+    notices.applied(group, blobId);
+  }
+
+  /** Reports that a row refers to the blob now, on this node or another. Never blocks. */
   public void applied(Scope scope, String blobId) {
     check(scope, blobId, clock.instant().plus(settings.settle()));
   }
@@ -283,6 +305,7 @@ public final class Healing implements DamageReports, AutoCloseable {
   }
 
   private void followUp() {
+    notices.send(leads);
     var now = clock.instant();
     schedule.mapIs(view.map(), now);
     try {
@@ -313,8 +336,15 @@ public final class Healing implements DamageReports, AutoCloseable {
    * checked, and would count as lost.
    */
   private boolean isNeeded(BlobPieces blob) {
-    return !parts.list().complete()
-        || parts.list().find(blob.blobId()).filter(listed -> !listed.garbage()).isPresent();
+    if (!parts.list().complete()) {
+      return true;
+    }
+    var entry = parts.list().find(blob.blobId());
+    if (entry.isEmpty() && parts.list().horizon().isPresent()) {
+      // The list is on other nodes, and may be behind the notice. A comparison has it catch up.
+      schedule.again();
+    }
+    return entry.filter(listed -> !listed.garbage()).isPresent();
   }
 
   /** Surplus pieces are left to the deletions. */

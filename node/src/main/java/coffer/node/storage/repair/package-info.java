@@ -27,6 +27,8 @@
  *       does not report that it is complete.
  *   <li>The repair never deletes a blob because no row names it. Only the {@link
  *       coffer.node.storage.quarantine.Sweep} does.
+ *   <li>A node without a replica of a group is told of its new blobs, or that it may have missed
+ *       some ({@code BlobNotices}).
  * </ol>
  *
  * <p>{@code SurplusCheck} checks the third and fourth again before each deletion.

@@ -59,11 +59,13 @@ public final class ManualRepair {
 
   /** Lets the node answer the calls of repair. Its repair is created when it is first needed. */
   public void install(Node node) {
-    node.handlers.put(RepairHandler.PATH, call -> handler(node).handle(call));
+    for (var path : List.of(RepairHandler.PATH, BlobNotices.PATH)) {
+      node.handlers.put(path, call -> handler(node, path).handle(call));
+    }
   }
 
-  private PeerHandler handler(Node node) {
-    return Objects.requireNonNull(healing(node).handlers().get(RepairHandler.PATH));
+  private PeerHandler handler(Node node, String path) {
+    return Objects.requireNonNull(healing(node).handlers().get(path));
   }
 
   private Collection<ListedBlob> listed() {

@@ -74,6 +74,39 @@ final class RemoteRepairTest {
   }
 
   @Test
+  void missedWriteIsRepairedAfterItsNotice() {
+    var leader = cluster.repair.healing(cluster.node(0));
+    leader.sendNoticesOf(_ -> true);
+    tickAfter(MINUTE);
+    leader.tick();
+    assertEquals(Optional.empty(), tickAfter(Duration.ZERO).lastFullComparison(), "a new leader");
+    assertTrue(tickAfter(MINUTE).lastFullComparison().isPresent());
+
+    var blob = store();
+    rows.on(cluster.node(0)).local().catchUp();
+    rows.on(cluster.node(1)).local().catchUp();
+    self.disk.blobs.clear();
+    rows.questions.clear();
+    leader.appliedIn(MemoryCluster.OBJECTS, blob.id);
+    leader.tick();
+    tickAfter(HealingSettings.usual().settle());
+    cluster.repair.assertInPlace(blob);
+    assertEquals(Set.of("find"), Set.copyOf(rows.questions));
+  }
+
+  @Test
+  void noticeThatIsAheadOfTheAskedReplicaIsNotForgotten() {
+    tickAfter(MINUTE);
+    var blob = store();
+    self.disk.blobs.clear();
+    cluster.repair.healing(self).applied(MemoryCluster.REGION, blob.id);
+    assertEquals(
+        Optional.empty(), tickAfter(HealingSettings.usual().settle()).lastFullComparison());
+    tickAfter(Duration.ofSeconds(15));
+    cluster.repair.assertInPlace(blob);
+  }
+
+  @Test
   void nodeThatLacksNothingAsksOnlyForDigests() {
     Stream.generate(this::store).limit(30).forEach(cluster.repair::assertInPlace);
     tickAfter(MINUTE);
