@@ -36,6 +36,7 @@ final class Agreements {
 
   private static final Duration FEW_BLOBS_WAIT = Duration.ofSeconds(5);
 
+  private final String group;
   private final Scope scope;
   private final CensusTaker.Duty duty;
   private final Patience patience;
@@ -45,8 +46,9 @@ final class Agreements {
   private final boolean enoughSlots;
   private final Map<Member, Agreement> byNode = new HashMap<>();
 
-  Agreements(Scope scope, CensusTaker.Duty duty, Patience patience) {
+  Agreements(String group, Scope scope, CensusTaker.Duty duty, Patience patience) {
     this.patience = patience;
+    this.group = group;
     this.scope = scope;
     this.duty = duty;
     verdict = new Verdict(duty.map(), scope);
@@ -80,7 +82,7 @@ final class Agreements {
     for (int round = 0; round < ROUNDS && !partitions.isEmpty() && !asked.isEmpty(); round++) {
       var basis = duty.basis();
       var question =
-          new ShareQuestion(scope, basis.placement(), basis.members(), digests.get(), round == 0);
+          new ShareQuestion(group, basis.placement(), basis.members(), digests.get(), round == 0);
       var before = new HashMap<Member, Long>();
       asked.forEach(node -> before.put(node, open(node, partitions)));
       ask(nodes, asked, question, waiting);

@@ -69,7 +69,7 @@ final class Count {
     this.listener = listener;
     scope = rows.scope();
     patience = Patience.whileWanted(listener::isWanted);
-    agreements = new Agreements(scope, duty, patience);
+    agreements = new Agreements(rows.group(), scope, duty, patience);
     verdict = new Verdict(duty.map(), scope);
   }
 

@@ -7,6 +7,7 @@ import coffer.node.index.GroupRows;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.partition.BlobList;
 import coffer.node.peer.partition.Catalogue;
+import coffer.node.peer.partition.Differences;
 import coffer.node.peer.partition.Digest;
 import coffer.node.peer.partition.HeldBlob;
 import coffer.node.peer.partition.Share;
@@ -33,7 +34,12 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** This node's answers to a {@link ShareQuestion}, from digests. They need no closing. */
+/**
+ * This node's answers to a {@link ShareQuestion}, from digests. They need no closing.
+ *
+ * <p>A node with a replica of the group answers for the partitions in which its list is that of the
+ * question. A node without one passes a barrier instead, so that its list is at least as new.
+ */
 public final class OwnShare {
   /** Beyond so many damaged pieces, an answer leaves out their partitions. */
   static final int NAMED_MAX = 4096;
@@ -57,6 +63,7 @@ public final class OwnShare {
   }
 
   /**
+   * @param groups those with a replica here
    * @param list of all the groups, as the catalogue is
    */
   OwnShare(List<GroupRows> groups, BlobList list, ClusterView view) {
@@ -81,12 +88,14 @@ public final class OwnShare {
   }
 
   private Agreement compare(ShareQuestion question, Catalogue catalogue, Set<String> damaged) {
-    var scope = question.scope();
     var share = Share.of(view);
-    var group = groups.stream().filter(rows -> rows.group().equals(scope.id())).findFirst();
+    var listed = share.map().directory().find(question.group());
+    if (listed.isEmpty() || !listed.get().scope().contains(share.node())) {
+      return Agreement.NONE;
+    }
+    var scope = listed.get().scope();
     var known = Census.Basis.of(share.map(), scope, _ -> true, _ -> 0);
-    if (group.isEmpty()
-        || !known.members().equals(question.members())
+    if (!known.members().equals(question.members())
         || !known.placement().equals(question.placement())
         || !list.complete()
         || !catalogue.complete()) {
@@ -95,9 +104,14 @@ public final class OwnShare {
     if (question.audit()) {
       catalogue.audit();
     }
-    var before = group.get().digests();
+    var rows = groups.stream().filter(own -> own.group().equals(question.group())).findFirst();
+    var caughtUp =
+        rows.isPresent()
+            ? Optional.<Differences>empty()
+            : Optional.of(Differences.of(list, catalogue, share));
+    var before = rows.map(GroupRows::digests).orElse(question.digests());
     var guesses = guesses(share, scope);
-    var after = group.get().digests();
+    var after = rows.map(GroupRows::digests).orElse(question.digests());
     var held = catalogue.digests();
     var damage = new HashMap<Integer, Digest>();
     var exceptions = new HashSet<String>();
@@ -121,6 +135,11 @@ public final class OwnShare {
       var single = single(share, scope, partition, difference, catalogue);
       single.ifPresent(exceptions::add);
       var holds = single.isPresent() ? Holds.SLOTS : match(guesses, partition, held);
+      if (holds == Holds.UNKNOWN && caughtUp.isPresent() && exceptions.size() < NAMED_MAX) {
+        var few = caughtUp.get().amongNewest(partition);
+        few.ifPresent(pieces -> pieces.forEach(piece -> exceptions.add(piece.blobId())));
+        holds = few.isPresent() ? Holds.SLOTS : holds;
+      }
       long mark = 31 * mark(difference) + mark(damage.getOrDefault(partition, Digest.EMPTY));
       parts.add(new Part(unnamed.get(partition) ? Holds.UNKNOWN : holds, mark | 1));
     }
@@ -130,12 +149,11 @@ public final class OwnShare {
   /** The digests that the catalogue has if the node holds so much of the group in question. */
   private record Guess(Holds holds, List<Digest> digests) {}
 
-  /** The share first. The catalogue covers both groups, and either may be unconverted. */
+  /** The share first. The catalogue covers both scopes, and either may be unconverted. */
   private List<Guess> guesses(Share share, Scope scope) {
     var uncoded = new ArrayList<Set<Scope>>(List.of(Set.of()));
-    for (var rows : groups) {
-      var coded = rows.scope();
-      if (share.map().code(coded).isPresent()) {
+    for (var coded : share.map().directory().scopes()) {
+      if (coded.contains(share.node()) && share.map().code(coded).isPresent()) {
         for (var others : List.copyOf(uncoded)) {
           uncoded.add(Stream.concat(others.stream(), Stream.of(coded)).collect(Collectors.toSet()));
         }

@@ -2,7 +2,6 @@ package coffer.node.cluster.census;
 
 import coffer.node.peer.partition.Digest;
 import coffer.node.peer.placement.Partitions;
-import coffer.node.peer.placement.Scope;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -13,8 +12,8 @@ import java.util.stream.Stream;
  * blobs and the nodes that it means, so the answer is true without a leader, and whichever side is
  * behind.
  *
- * <p>Encoded: flag audit (1 byte); count, high and low of each digest (8 bytes each); the scope's
- * id, the placement and the members as lines of UTF-8.
+ * <p>Encoded: flag audit (1 byte); count, high and low of each digest (8 bytes each); the group's
+ * name, the placement and the members as lines of UTF-8.
  *
  * @param placement as {@link Census.Basis#placement()}
  * @param members as {@link Census.Basis#members}
@@ -22,7 +21,7 @@ import java.util.stream.Stream;
  * @param audit whether the node first looks for files that have vanished
  */
 public record ShareQuestion(
-    Scope scope, String placement, List<String> members, List<Digest> digests, boolean audit) {
+    String group, String placement, List<String> members, List<Digest> digests, boolean audit) {
   private static final int HEAD_BYTES = 1 + Partitions.COUNT * 3 * Long.BYTES;
 
   public ShareQuestion {
@@ -32,7 +31,7 @@ public record ShareQuestion(
 
   byte[] encode() {
     var text =
-        (scope.id() + "\n" + placement + "\n" + String.join("\n", members))
+        (group + "\n" + placement + "\n" + String.join("\n", members))
             .getBytes(StandardCharsets.UTF_8);
     var out = ByteBuffer.allocate(HEAD_BYTES + text.length).put((byte) (audit ? 1 : 0));
     digests.forEach(one -> out.putLong(one.count()).putLong(one.high()).putLong(one.low()));
@@ -55,10 +54,6 @@ public record ShareQuestion(
       throw new IllegalArgumentException("a truncated question");
     }
     return new ShareQuestion(
-        Scope.parse(lines.getFirst()),
-        lines.get(1),
-        lines.subList(2, lines.size()),
-        digests,
-        audit);
+        lines.getFirst(), lines.get(1), lines.subList(2, lines.size()), digests, audit);
   }
 }

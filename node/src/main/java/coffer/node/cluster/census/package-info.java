@@ -29,7 +29,7 @@
  *       many pieces these hold ({@link Holders}).
  *   <li>Digests stand in for questions about single blobs only where the answering node has the
  *       same members, layout and list of blobs as the counting node ({@link OwnShare}, {@link
- *       ShareQuestion}, G5).
+ *       ShareQuestion}, G5). A node without a replica of the group may have a newer list.
  *   <li>A count holds for one <em>basis</em>: the layout, the members, the silent nodes and the
  *       absent drives. It is dropped when the basis changes. A count that found no trouble is also
  *       dropped when a piece is reported missing or damaged ({@link CensusTaker}).

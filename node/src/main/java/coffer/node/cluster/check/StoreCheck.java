@@ -81,6 +81,14 @@ public final class StoreCheck implements PeerHandler {
     }
     var own = groups.stream().filter(rows -> concerns(question, rows.scope()));
     here(own.toList(), question, sink);
+    for (var group : members.map().directory().placingOn(members.self())) {
+      if (concerns(question, group.scope())
+          && groups.stream().noneMatch(rows -> rows.group().equals(group.name()))) {
+        sink.accept(
+            new CheckEvent.Gap(
+                "this node has no replica of " + group.name() + "; run the check on one that has"));
+      }
+    }
     for (var zone : members.all().stream().map(Member::zone).distinct().sorted().toList()) {
       if (!zone.equals(members.self().zone()) && concerns(question, new Scope.Zone(zone))) {
         there(zone, question, sink);

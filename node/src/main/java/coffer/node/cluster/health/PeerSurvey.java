@@ -324,8 +324,8 @@ final class PeerSurvey implements Survey {
       var self = own.last().id();
       var reports = judged;
       for (var taker : local.takers()) {
-        var scope = taker.scope();
-        taker.assign(reports.flatMap(all -> CensusDuties.of(self, scope, all, taker.basis())));
+        taker.assign(
+            reports.flatMap(all -> CensusDuties.of(self, taker.group(), all, taker.basis())));
       }
     }
     local.refresh();

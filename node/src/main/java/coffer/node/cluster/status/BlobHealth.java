@@ -3,6 +3,7 @@ package coffer.node.cluster.status;
 import coffer.node.cluster.census.Census;
 import coffer.node.cluster.census.Holding.State;
 import coffer.node.peer.Member;
+import coffer.node.peer.placement.GroupDirectory.Group;
 import coffer.node.peer.placement.Margin;
 import coffer.node.peer.placement.Scope;
 import java.util.ArrayList;
@@ -29,13 +30,13 @@ final class BlobHealth {
   private final List<Census> censuses = new ArrayList<>();
 
   /** The groups that need a census and have none, or only an estimate. */
-  private final List<Scope> uncounted = new ArrayList<>();
+  private final List<Group> uncounted = new ArrayList<>();
 
   /**
    * The groups that were whole seconds ago, and whose first count since is under way. On a busy
    * cluster some node misses a write all the time, and says so itself.
    */
-  private final List<Scope> latelyWhole = new ArrayList<>();
+  private final List<Group> latelyWhole = new ArrayList<>();
 
   BlobHealth(Reports reports) {
     this.reports = reports;
@@ -45,22 +46,30 @@ final class BlobHealth {
         continue;
       }
       if (reports.onlyJoinersAnswer()) {
-        uncounted.add(scope);
+        uncounted.addAll(reports.directory().in(scope));
       } else if (!CensusDuties.whole(scope, reports)) {
-        var census = census(scope);
-        census.ifPresent(censuses::add);
-        boolean empty = !reports.silent(scope) && reports.emptyGroups().contains(scope.id());
-        if (census.filter(counted -> !counted.estimated()).isEmpty() && !empty) {
-          boolean wasWhole =
-              census.isEmpty() && reports.recency().wholeScopes().contains(scope.id());
-          (wasWhole ? latelyWhole : uncounted).add(scope);
-        }
+        reports.directory().in(scope).forEach(this::takeCensus);
       }
     }
   }
 
+  private void takeCensus(Group group) {
+    var census = census(group);
+    census.ifPresent(censuses::add);
+    // A group whose nodes are all down may have got a bucket since it was last seen.
+    boolean empty =
+        reports.emptyGroups().contains(group.name())
+            && !group.holders().stream().allMatch(reports::isDown);
+    if (census.filter(counted -> !counted.estimated()).isEmpty() && !empty) {
+      boolean wasWhole =
+          census.isEmpty() && reports.recency().wholeScopes().contains(group.scope().id());
+      (wasWhole ? latelyWhole : uncounted).add(group);
+    }
+  }
+
   /** While the duty passes from node to node there may be two; the worse one counts. */
-  private Optional<Census> census(Scope scope) {
+  private Optional<Census> census(Group group) {
+    var scope = group.scope();
     if (!CensusDuties.dissenters(scope, reports).isEmpty()) {
       return Optional.empty();
     }
@@ -68,7 +77,7 @@ final class BlobHealth {
     return reports.members().stream()
         .flatMap(node -> reports.findings(node).stream())
         .flatMap(found -> found.censuses().stream())
-        .filter(census -> census.group().equals(scope.id()) && census.basis().equals(basis))
+        .filter(census -> census.group().equals(group.name()) && census.basis().equals(basis))
         .max(
             Comparator.comparingLong(
                     (Census census) -> census.incomplete() - census.in(State.MOVING))
@@ -82,36 +91,42 @@ final class BlobHealth {
           degraded(), in(State.UNAVAILABLE), in(State.LOST), atRisk, in(State.MOVING));
     }
     // No blob of a zone that is down can be read, so none of them is degraded.
-    return uncounted.stream().allMatch(scope -> reports.silent(scope) || isEstimated(scope))
+    return uncounted.stream().allMatch(group -> reports.silent(group.scope()) || isEstimated(group))
         ? new BlobCounts(degraded(), null, null, atRisk, in(State.MOVING))
         : BlobCounts.UNKNOWN;
   }
 
   /** What the blobs of a scope survive that are not whole; empty while that is unknown. */
   Optional<Margin> margin(Scope scope) {
-    if (uncounted.contains(scope) || latelyWhole.contains(scope)) {
+    var groups = reports.directory().in(scope);
+    if (groups.stream()
+        .anyMatch(group -> uncounted.contains(group) || latelyWhole.contains(group))) {
       return Optional.empty();
     }
-    var counted = censusOf(scope).filter(census -> census.incomplete() > 0);
+
     // Writes that a node has missed since the count had a quorum, which survives one loss.
     boolean missed =
         scope.among(reports.members()).stream().anyMatch(node -> missingOn(node) > counted(node));
-    var newer = missed ? Margin.atMost(1) : Margin.UNLIMITED;
-    return counted.isEmpty() ? Optional.of(newer) : counted.map(Census::margin).map(newer::and);
+    var margin = Optional.of(missed ? Margin.atMost(1) : Margin.UNLIMITED);
+    for (var census : censusesIn(scope).filter(counted -> counted.incomplete() > 0).toList()) {
+      margin = margin.flatMap(sofar -> Optional.ofNullable(census.margin()).map(sofar::and));
+    }
+    return margin;
   }
 
   long unreadable(Scope scope) {
-    return censusOf(scope)
-        .map(census -> census.in(State.LOST) + census.in(State.UNAVAILABLE))
-        .orElse(0L);
+    return censusesIn(scope)
+        .mapToLong(census -> census.in(State.LOST) + census.in(State.UNAVAILABLE))
+        .sum();
   }
 
-  private Optional<Census> censusOf(Scope scope) {
-    return censuses.stream().filter(census -> census.group().equals(scope.id())).findAny();
+  private Stream<Census> censusesIn(Scope scope) {
+    return censuses.stream()
+        .filter(census -> reports.directory().scopeOf(census.group()).equals(scope));
   }
 
-  private boolean isEstimated(Scope scope) {
-    return censusOf(scope).isPresent();
+  private boolean isEstimated(Group group) {
+    return censuses.stream().anyMatch(census -> census.group().equals(group.name()));
   }
 
   private long in(State state) {
@@ -258,7 +273,7 @@ final class BlobHealth {
       return ConditionKind.BLOBS_UNKNOWN.of(
           uncounted.size(),
           "The blobs have not all been counted yet in %s."
-              .formatted(uncounted.stream().map(Scope::id).collect(Collectors.joining(", "))));
+              .formatted(uncounted.stream().map(Group::name).collect(Collectors.joining(", "))));
     }
     return NodeConditions.about(
         ConditionKind.BLOBS_UNKNOWN,

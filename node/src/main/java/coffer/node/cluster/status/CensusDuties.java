@@ -5,6 +5,7 @@ import coffer.node.cluster.census.CensusTaker;
 import coffer.node.cluster.census.Verdict;
 import coffer.node.cluster.status.NodeStatus.Group;
 import coffer.node.peer.Member;
+import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.Scope;
 import java.util.Comparator;
 import java.util.List;
@@ -13,49 +14,51 @@ import java.util.stream.Stream;
 
 /**
  * The choice of the groups whose blobs are counted, and of the node that does it. Nothing is
- * counted while all nodes of a group answer and have all their pieces. Pure.
+ * counted while all nodes of a group's scope answer and have all their pieces. Only a node with a
+ * replica of the group can count. Pure.
  */
 public final class CensusDuties {
   private CensusDuties() {}
 
   /**
-   * The node's duty in the scope, if it has one. After an election, the node that had it goes on
+   * The node's duty in a group, if it has one. After an election, the node that had it goes on
    * until the next one has a count.
    *
    * @param held the basis of the duty that it has had so far
    */
   public static Optional<CensusTaker.Duty> of(
-      String nodeId, Scope scope, Reports reports, Optional<Census.Basis> held) {
-    if (whole(scope, reports)) {
+      String nodeId, String group, Reports reports, Optional<Census.Basis> held) {
+    var scope = reports.directory().find(group).map(GroupDirectory.Group::scope);
+    if (scope.isEmpty() || whole(scope.get(), reports)) {
       return Optional.empty();
     }
-    var basis = basis(scope, reports);
-    var counter = counter(scope, reports);
+    var basis = basis(scope.get(), reports);
+    var counter = counter(group, reports);
     boolean goesOn =
         held.equals(Optional.of(basis))
-            && isCurrent(nodeId, scope, reports)
-            && counter.filter(next -> hasCount(next, scope, basis, reports)).isEmpty();
+            && isCurrent(nodeId, group, reports)
+            && counter.filter(next -> hasCount(next, group, basis, reports)).isEmpty();
     return goesOn || counter.equals(Optional.of(nodeId))
         ? Optional.of(new CensusTaker.Duty(reports.map(), basis))
         : Optional.empty();
   }
 
-  private static boolean isCurrent(String nodeId, Scope scope, Reports reports) {
-    long most = group(scope, reports).map(Group::applied).orElse(0L);
-    return scope.among(reports.finding(found -> !found.indexRepairing())).stream()
-            .anyMatch(node -> node.nodeId().equals(nodeId))
+  private static boolean isCurrent(String nodeId, String group, Reports reports) {
+    long most = reported(group, reports).map(Group::applied).orElse(0L);
+    return able(group, reports).anyMatch(node -> node.nodeId().equals(nodeId))
         && reports
-            .replica(nodeId, scope.id())
+            .replica(nodeId, group)
             .filter(own -> most - own.applied() <= Reports.LAG_MAX)
             .isPresent();
   }
 
-  private static boolean hasCount(String nodeId, Scope scope, Census.Basis basis, Reports reports) {
+  private static boolean hasCount(
+      String nodeId, String group, Census.Basis basis, Reports reports) {
     return reports.map().member(nodeId).flatMap(reports::findings).stream()
         .flatMap(found -> found.censuses().stream())
         .anyMatch(
             census ->
-                census.group().equals(scope.id())
+                census.group().equals(group)
                     && census.basis().equals(basis)
                     && !census.estimated());
   }
@@ -109,19 +112,26 @@ public final class CensusDuties {
                 .orElse(0));
   }
 
-  private static Optional<Group> group(Scope scope, Reports reports) {
-    return reports.groups().stream().filter(one -> one.name().equals(scope.id())).findFirst();
+  private static Optional<Group> reported(String group, Reports reports) {
+    return reports.groups().stream().filter(one -> one.name().equals(group)).findFirst();
+  }
+
+  /** The nodes that answer, and have rows of the group that are not being replaced. */
+  private static Stream<Member> able(String group, Reports reports) {
+    return reports
+        .directory()
+        .holders(group, reports.finding(found -> !found.indexRepairing()))
+        .stream();
   }
 
   /** The node with the most complete rows, among those that can count. */
-  static Optional<String> counter(Scope scope, Reports reports) {
-    var name = scope.id();
-    var group = group(scope, reports);
+  static Optional<String> counter(String name, Reports reports) {
+    var group = reported(name, reports);
     var leader = group.map(Group::leader).orElse("");
     // Under a leader the positions keep moving, and the duty must not move with them.
     long most = group.map(Group::applied).orElse(0L);
     long least = leader.isEmpty() ? most : Math.min(most, Math.max(1, most - Reports.LAG_MAX));
-    return scope.among(reports.finding(found -> !found.indexRepairing())).stream()
+    return able(name, reports)
         .map(Member::nodeId)
         .filter(
             id ->

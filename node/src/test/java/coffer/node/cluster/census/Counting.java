@@ -3,6 +3,8 @@ package coffer.node.cluster.census;
 import static coffer.node.storage.MemoryCluster.REGION;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import coffer.node.bucket.BucketActor.Held;
+import coffer.node.index.GroupBlobList;
 import coffer.node.index.GroupBlobLists;
 import coffer.node.index.GroupRows;
 import coffer.node.index.database.IndexRows;
@@ -14,6 +16,10 @@ import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
+import coffer.node.peer.partition.remote.ListHandler;
+import coffer.node.peer.partition.remote.Purpose;
+import coffer.node.peer.partition.remote.RemoteBlobList;
+import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.Partitions;
 import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Scope;
@@ -118,11 +124,28 @@ public final class Counting implements AutoCloseable {
     for (var node : cluster.nodes) {
       rows.put(node, new IndexRows(folder.resolve(node.id())));
       var groups = List.of(group(node));
-      var share = new OwnShare(groups, GroupBlobLists.of(groups, CompletableFuture::new), node);
-      var own = new OwnCopies(node.disk, cluster.repair.copies(node), share);
-      var handler = new ClusterCopies(own, node, cluster.network, node.calls);
-      copies.put(node, handler);
-      node.handlers.put(ClusterCopies.PATH, handler);
+      answerWith(
+          node, new OwnShare(groups, GroupBlobLists.of(groups, CompletableFuture::new), node));
+    }
+  }
+
+  private void answerWith(Node node, OwnShare share) {
+    var own = new OwnCopies(node.disk, cluster.repair.copies(node), share);
+    var handler = new ClusterCopies(own, node, cluster.network, node.calls);
+    copies.put(node, handler);
+    node.handlers.put(ClusterCopies.PATH, handler);
+  }
+
+  /** Lets all other nodes answer by the rows of the first, as if they had none. */
+  void keepRowsOnFirstNode() {
+    var first = cluster.node(0);
+    var served = new GroupBlobList(group(first), () -> CompletableFuture.completedStage(null));
+    first.handlers.put(ListHandler.PATH, new ListHandler(_ -> Optional.of(served)));
+    var group = new GroupDirectory.Group(REGION.id(), REGION, Set.of(first.id()));
+    for (var node : cluster.nodes.subList(1, cluster.nodes.size())) {
+      var list =
+          new RemoteBlobList(group, Purpose.REPAIR, node, cluster.network, cluster.time.clock());
+      answerWith(node, new OwnShare(List.of(), list, node));
     }
   }
 

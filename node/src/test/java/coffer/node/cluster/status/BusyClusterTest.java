@@ -100,7 +100,7 @@ final class BusyClusterTest {
   }
 
   private boolean counts(String id, Optional<Census.Basis> held) {
-    return CensusDuties.of(id, REGION, cluster.reports(), held).isPresent();
+    return CensusDuties.of(id, REGION.id(), cluster.reports(), held).isPresent();
   }
 
   @Test

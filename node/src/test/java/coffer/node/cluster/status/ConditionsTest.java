@@ -27,7 +27,8 @@ final class ConditionsTest {
 
   private List<String> counters() {
     return ReportingNodes.IDS.stream()
-        .filter(id -> CensusDuties.of(id, REGION, cluster.reports(), Optional.empty()).isPresent())
+        .filter(
+            id -> CensusDuties.of(id, REGION.id(), cluster.reports(), Optional.empty()).isPresent())
         .toList();
   }
 

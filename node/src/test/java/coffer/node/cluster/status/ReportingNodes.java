@@ -62,6 +62,7 @@ final class ReportingNodes {
     Duration day = Duration.ofDays(1);
     String leader = "a";
     List<String> rolledBack = List.of();
+    List<Group> moreReplicas = List.of();
     List<Census> censuses = List.of();
     int drivesAbsent;
     Optional<PeerView> peerView = Optional.empty();
@@ -124,10 +125,18 @@ final class ReportingNodes {
 
   private NodeStatus report(String id, Node node) {
     var groups =
-        List.of(
-            new Group(
-                "region", node.leader, node.applied, voters, List.of(), List.of(), node.rolledBack),
-            new Group("zone/z" + id, id, 1, List.of(id), List.of()));
+        new ArrayList<>(
+            List.of(
+                new Group(
+                    "region",
+                    node.leader,
+                    node.applied,
+                    voters,
+                    List.of(),
+                    List.of(),
+                    node.rolledBack),
+                new Group("zone/z" + id, id, 1, List.of(id), List.of())));
+    groups.addAll(node.moreReplicas);
     var findings =
         new Findings(
             node.damaged,
