@@ -3,6 +3,7 @@ package coffer.simulation;
 import coffer.simulation.Scenario.Step;
 import coffer.simulation.check.Checks;
 import coffer.simulation.check.Coverage;
+import coffer.simulation.check.RemoteLists;
 import coffer.simulation.client.Clients;
 import coffer.simulation.cluster.SimulatedCluster;
 import coffer.simulation.cluster.Time;
@@ -36,6 +37,7 @@ final class Run {
   private final SimulatedCluster cluster;
   private final Clients clients;
   private final Checks checks;
+  private final RemoteLists remoteLists;
   private final Map<Object, Injection> claims = new HashMap<>();
   private final List<String> faults = new ArrayList<>();
   private int lastStep;
@@ -64,6 +66,7 @@ final class Run {
     cluster = new SimulatedCluster(scenario.setup());
     clients = new Clients(cluster, new SplittableRandom(~scenario.seed()));
     checks = new Checks(cluster, clients, coverage);
+    remoteLists = new RemoteLists(cluster, coverage);
   }
 
   static Result of(Scenario scenario, List<Patch> patches, Coverage coverage) {
@@ -110,6 +113,7 @@ final class Run {
       if (step.fault().overlap() != Fault.Overlap.ONE_LOSS || loss.orElseThrow().equals(step)) {
         running.add(begin(step));
         SimulatedProcess.current().spawn(checks::monitor);
+        SimulatedProcess.current().spawn(remoteLists::compare);
         Time.sleep(step.pause());
       }
     }
@@ -129,6 +133,7 @@ final class Run {
   private void recover() {
     clients.setPaused(true);
     checks.requireRecovery();
+    remoteLists.requireAnswers();
     LOG.info("the cluster has recovered");
   }
 
