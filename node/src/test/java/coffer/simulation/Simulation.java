@@ -9,6 +9,7 @@ import coffer.simulation.jvm.Patch;
 import coffer.simulation.jvm.PatchedJvm;
 import coffer.simulation.jvm.Site;
 import coffer.simulation.machine.DiskPatches;
+import coffer.simulation.machine.FileSystemPatches;
 import coffer.simulation.scheduler.RandomPatches;
 import coffer.simulation.scheduler.ThreadPatches;
 import coffer.simulation.standin.NodePatches;
@@ -28,6 +29,7 @@ final class Simulation {
           ThreadPatches.class,
           RandomPatches.class,
           DiskPatches.class,
+          FileSystemPatches.class,
           SimulatedPeerPort.class,
           SimulatedBackupSocket.class,
           RatisPatches.class,

@@ -6,6 +6,8 @@ import coffer.node.runtime.scratch.Scratch;
 import coffer.simulation.jvm.After;
 import coffer.simulation.jvm.Internals;
 import coffer.simulation.jvm.Replace;
+import coffer.simulation.jvm.hook.Hooks;
+import coffer.simulation.machine.DiskPatches;
 import coffer.simulation.machine.Host;
 import coffer.simulation.scheduler.Scheduler;
 import coffer.simulation.scheduler.SimulatedProcess;
@@ -18,6 +20,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
+import org.jspecify.annotations.Nullable;
 
 /** Lets the commands for backups call the node in whose process they run, in place of a socket. */
 public final class SimulatedBackupSocket {
@@ -89,6 +92,16 @@ public final class SimulatedBackupSocket {
   @Replace(CONNECTION + "close")
   static void close(NodeConnection connection) throws Exception {
     Internals.<Session>get(Session.ATTACHMENT, connection).restored().close();
+  }
+
+  @Replace("coffer.node.backup.Pace#take")
+  static @Nullable Object takeRounded(Pace pace, long bytes) throws IOException {
+    long rounded = DiskPatches.roundedSize(bytes);
+    if (rounded == bytes) {
+      return Hooks.PROCEED;
+    }
+    pace.take(rounded);
+    return null;
   }
 
   /** The real process differs between two JVMs. */

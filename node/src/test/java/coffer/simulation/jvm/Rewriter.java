@@ -17,6 +17,7 @@ import java.lang.classfile.MethodTransform;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.TypeKind;
 import java.lang.classfile.constantpool.FieldRefEntry;
+import java.lang.classfile.constantpool.InterfaceMethodRefEntry;
 import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.classfile.constantpool.MethodHandleEntry;
 import java.lang.classfile.constantpool.MethodRefEntry;
@@ -34,7 +35,8 @@ import java.util.stream.Collectors;
 
 /**
  * Rewrites classes for the simulation. It adds the hooks of {@link Site}s, redirects the calls of
- * native methods that tell the time and the thread, and redirects {@link ProcessStatics}.
+ * native methods that tell the time and the thread, hides the load of the real processors, and
+ * redirects {@link ProcessStatics}.
  */
 final class Rewriter {
   /** The simulation's JVM does not verify bytecode, so no class need be loaded for stack maps. */
@@ -75,11 +77,17 @@ final class Rewriter {
     boolean nodeCode = ProcessStatics.isNodeCode(name);
     for (var entry : type.constantPool()) {
       if ((entry instanceof MethodRefEntry method && isRedirected(name, method))
+          || (entry instanceof InterfaceMethodRefEntry call && asksForLoad(call))
           || (nodeCode && entry instanceof FieldRefEntry field && ProcessStatics.includes(field))) {
         return true;
       }
     }
     return false;
+  }
+
+  private static boolean asksForLoad(MemberRefEntry method) {
+    return method.owner().name().stringValue().endsWith("OperatingSystemMXBean")
+        && method.name().stringValue().matches("get.*(Cpu|Load).*");
   }
 
   private static boolean isRedirected(String caller, MemberRefEntry method) {
@@ -124,6 +132,8 @@ final class Rewriter {
     switch (element) {
       case InvokeInstruction call when isRedirected(caller, call.method()) ->
           code.invokestatic(HOOKS, call.name().stringValue(), call.typeSymbol());
+      case InvokeInstruction call when asksForLoad(call.method()) ->
+          code.pop().lconst_0().conversion(TypeKind.LONG, TypeKind.from(call.typeSymbol().returnType()));
       case InvokeDynamicInstruction lambda -> {
         var pool = code.constantPool();
         var bootstrap = lambda.invokedynamic().bootstrap();

@@ -2,9 +2,9 @@ package coffer.simulation.machine;
 
 import coffer.simulation.jvm.After;
 import coffer.simulation.jvm.Before;
+import coffer.simulation.jvm.Internals;
 import coffer.simulation.jvm.Replace;
 import coffer.simulation.jvm.hook.Hooks;
-import coffer.simulation.scheduler.Scheduler;
 import coffer.simulation.scheduler.SimulatedProcess;
 import java.io.File;
 import java.io.IOException;
@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.FileTime;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +25,7 @@ import org.rocksdb.RocksIterator;
 /** Puts the files of Java code and of RocksDB on their {@link Device}. */
 public final class DiskPatches {
   private static final String OPEN = "org.rocksdb.RocksDB#open(Lorg/rocksdb/";
+  private static final long ROUNDED_BYTES = 16 << 10;
 
   private DiskPatches() {}
 
@@ -49,11 +49,6 @@ public final class DiskPatches {
   @Replace("java.nio.file.Files#getFileStore")
   static Object fileStore(Path file) {
     return ask(file, device -> device);
-  }
-
-  @Replace("java.nio.file.Files#getLastModifiedTime")
-  static Object lastModified(Path file) {
-    return ask(file, _ -> FileTime.from(Scheduler.EPOCH));
   }
 
   @Replace("java.nio.file.Files#isWritable")
@@ -115,14 +110,36 @@ public final class DiskPatches {
    * waits for the scheduled jobs, and its end schedules those that have become due.
    */
   @After({
+    "org.rocksdb.RocksDB#compactRange",
+    "org.rocksdb.RocksDB#deleteFilesInRanges",
+    "org.rocksdb.RocksDB#dropColumnFamily",
     "org.rocksdb.RocksDB#flush",
     "org.rocksdb.RocksDB#ingestExternalFile",
-    "org.rocksdb.RocksDB#setOptions"
+    "org.rocksdb.RocksDB#setOptions",
+    "org.rocksdb.RocksDB#write"
   })
   static void awaitCompactions(RocksDB rocks) throws RocksDBException {
     for (int round = 0; round < 3; round++) {
       rocks.pauseBackgroundWork();
       rocks.continueBackgroundWork();
     }
+  }
+
+  @After("org.rocksdb.RocksDB#compactFiles")
+  static void awaitCompactionsAfter(List<String> outputs, RocksDB rocks) throws RocksDBException {
+    awaitCompactions(rocks);
+  }
+
+  /**
+   * RocksDB writes the name of the real machine into its files. Their sizes are rounded up with
+   * this wherever they decide how long something takes.
+   */
+  public static long roundedSize(long bytes) {
+    return Math.ceilDiv(bytes, ROUNDED_BYTES) * ROUNDED_BYTES;
+  }
+
+  @Replace("coffer.node.index.database.ScrubbedRows$Table#bytes")
+  static long scrubbedBytes(Object table) {
+    return roundedSize(Internals.<Path>get(table, "file").toFile().length());
   }
 }

@@ -67,6 +67,7 @@ public final class Network {
       host.cutPower();
     }
     Folders.delete(Host.ROOT);
+    FileSystemPatches.forgetFiles();
   }
 
   /** The faults in force, for the caller to change. */
