@@ -88,7 +88,7 @@ enum PastBug {
   }
 
   private static Patch patch(String method, Patch.Action action) {
-    return new Patch(new Site("coffer.node." + method, false), action);
+    return new Patch(new Site("coffer.node." + method, Site.Point.START), action);
   }
 
   private static Patch returning(String method, Object result) {

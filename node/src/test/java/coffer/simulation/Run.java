@@ -63,7 +63,7 @@ final class Run {
 
   private Run(Scenario scenario, Coverage coverage) {
     this.scenario = scenario;
-    cluster = new SimulatedCluster(scenario.setup());
+    cluster = new SimulatedCluster(scenario.setup(), coverage::reached);
     clients = new Clients(cluster, new SplittableRandom(~scenario.seed()));
     checks = new Checks(cluster, clients, coverage);
     remoteLists = new RemoteLists(cluster, coverage);

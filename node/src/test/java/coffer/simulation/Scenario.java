@@ -2,6 +2,7 @@ package coffer.simulation;
 
 import coffer.simulation.cluster.Setup;
 import coffer.simulation.fault.Fault;
+import coffer.simulation.limit.Shrinking;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,11 +27,19 @@ record Scenario(long seed, Setup setup, List<Step> steps) {
   /** Each seed uses only some kinds of faults, so that these meet each other often. */
   static Scenario of(long seed, Options options, Optional<PastBug> bug) {
     var random = new SplittableRandom(seed);
-    var setup =
-        Setup.random(random.split(), options.number("nodes", seed), options.number("zones", seed));
+    var forSetup = random.split();
     var kinds = new ArrayList<>(options.faults(bug));
     Collections.shuffle(kinds, random);
     kinds.subList(Math.min(kinds.size(), random.nextInt(4, 16)), kinds.size()).clear();
+    var forLimits = new SplittableRandom(Long.reverse(seed));
+    if (options.faults(bug).contains(Fault.FULL_QUEUES) && !kinds.contains(Fault.FULL_QUEUES) && forLimits.nextInt(3) == 0) {
+      // Half of all seeds then have small limits, since there are many to reach.
+      kinds.add(Fault.FULL_QUEUES);
+    }
+    var shrinking = Shrinking.random(forLimits, kinds.contains(Fault.FULL_QUEUES),
+        kinds.contains(Fault.ROLLING_RESTART) || kinds.contains(Fault.NEW_MACHINES));
+    var setup =
+        Setup.random(forSetup, options.number("nodes", seed), options.number("zones", seed), shrinking);
     int pauseMillisMax = 1_500 << random.nextInt(3);
     var steps = new ArrayList<Step>();
     int round = 0;

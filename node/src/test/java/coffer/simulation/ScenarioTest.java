@@ -4,9 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import coffer.simulation.fault.Fault;
+import coffer.simulation.jvm.Internals;
 import coffer.simulation.jvm.PatchedJvm;
 import coffer.simulation.jvm.Site;
+import coffer.simulation.limit.Limit;
+import coffer.simulation.limit.Period;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,10 +29,19 @@ final class ScenarioTest {
 
   @Test
   void everyPatchNamesAnExistingMethod() throws IOException {
-    var renamed = new Site("java.lang.Thread#begin", false);
+    var renamed = new Site("java.lang.Thread#begin", Site.Point.START);
     var sites = new ArrayList<>(Simulation.sites(List.of(PastBug.values())));
     sites.add(renamed);
     assertEquals(List.of(renamed), PatchedJvm.unmatched(sites));
+  }
+
+  @Test
+  void everyPeriodNamesAnExistingConstant() {
+    for (var field : Period.fields()) {
+      var names = field.split("\\.", 2);
+      var type = Internals.type(names[0].replace('/', '.'));
+      assertEquals(Duration.class, Internals.field(type, names[1]).getType(), field);
+    }
   }
 
   @Test
@@ -45,6 +58,8 @@ final class ScenarioTest {
     var all = IntStream.range(0, 5_000).mapToObj(seed -> scenario("seeds=" + seed)).toList();
     var faults = all.stream().flatMap(one -> one.steps().stream()).map(Scenario.Step::fault);
     assertEquals(Set.of(Fault.values()), faults.collect(Collectors.toSet()));
+    var small = all.stream().flatMap(one -> one.setup().shrinking().limits().keySet().stream());
+    assertEquals(Set.copyOf(Limit.of(Limit.Span.RUN)), small.collect(Collectors.toSet()));
     var sizes = all.stream().mapToInt(one -> one.setup().nodes()).summaryStatistics();
     assertEquals(List.of(3, 30), List.of(sizes.getMin(), sizes.getMax()));
   }

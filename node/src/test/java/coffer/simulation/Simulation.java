@@ -8,6 +8,9 @@ import coffer.simulation.check.RareBranch;
 import coffer.simulation.jvm.Patch;
 import coffer.simulation.jvm.PatchedJvm;
 import coffer.simulation.jvm.Site;
+import coffer.simulation.limit.Limit;
+import coffer.simulation.limit.LimitPatches;
+import coffer.simulation.limit.PeriodPatches;
 import coffer.simulation.machine.DiskPatches;
 import coffer.simulation.machine.FileSystemPatches;
 import coffer.simulation.scheduler.RandomPatches;
@@ -34,7 +37,9 @@ final class Simulation {
           SimulatedBackupSocket.class,
           RatisPatches.class,
           ZonePatches.class,
-          NodePatches.class);
+          NodePatches.class,
+ LimitPatches.class,
+ PeriodPatches.class);
 
   private static final int SEEDS_WORTH_OPTIMIZING = 10;
 
@@ -93,6 +98,7 @@ final class Simulation {
   static List<Patch> patches(List<PastBug> bugs, Coverage coverage) {
     var patches = new ArrayList<Patch>();
     Stream.of(RareBranch.values()).forEach(branch -> patches.add(branch.countedIn(coverage)));
+    Stream.of(Limit.values()).flatMap(Limit::patches).forEach(patches::add);
     bugs.forEach(bug -> patches.addAll(bug.patches()));
     STAND_INS.forEach(type -> patches.addAll(Patch.declaredIn(type)));
     return patches;

@@ -1,16 +1,20 @@
 package coffer.simulation.check;
 
+import coffer.simulation.limit.Limit;
+import coffer.simulation.limit.Period;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Counts what runs have reached: faults, rare branches, conditions of the status and warnings. */
+/** Counts what runs have reached: faults, rare branches, limits, the ends of periods, conditions of the status and warnings. */
 public final class Coverage {
   private final Map<String, Long> counts = new TreeMap<>();
 
   public Coverage() {
     Stream.of(RareBranch.values()).forEach(branch -> counts.put(branch.label(), 0L));
+    Stream.of(Limit.values()).forEach(limit -> counts.put(limit.label(), 0L));
+    Stream.of(Period.values()).forEach(period -> counts.put(period.label(), 0L));
   }
 
   public void reached(String what) {

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.spi.ThrowableProxy;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
 import coffer.node.storage.Violations;
 import coffer.simulation.cluster.Violation;
+import coffer.simulation.limit.PeriodPatches;
 import coffer.simulation.scheduler.Scheduler;
 import coffer.simulation.scheduler.SimulatedProcess;
 import java.util.ConcurrentModificationException;
@@ -56,6 +57,9 @@ public final class LogWatch extends UnsynchronizedAppenderBase<ILoggingEvent> {
     }
     if (logger.startsWith("coffer.") && event.getLevel().isGreaterOrEqual(Level.WARN)) {
       coverage.reached("log: " + event.getMessage());
+    }
+    if (event.getLevel() == Level.INFO) {
+      PeriodPatches.watchLog(event.getMessage());
     }
     verdict(logger, event::getFormattedMessage, thrown).ifPresent(Scheduler.current()::fail);
   }

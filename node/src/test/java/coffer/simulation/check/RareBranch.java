@@ -22,7 +22,7 @@ public enum RareBranch {
   private final Site site;
 
   RareBranch(String method) {
-    site = new Site(method, false);
+    site = new Site(method, Site.Point.START);
   }
 
   public Patch countedIn(Coverage coverage) {

@@ -48,6 +48,7 @@ public final class Clients {
   private Optional<VersionClient> versions = Optional.empty();
   private int values;
   private boolean paused;
+  private boolean hasAbandoned;
 
   private record Stored(int value, String etag) {}
 
@@ -148,6 +149,35 @@ public final class Clients {
                 Time.sleep(pause);
               });
         });
+  }
+
+  /**
+   * Writes and deletes two objects of its own. The download of one never starts, and that of the
+   * other stops for good. Returns false if this run has done so already.
+   */
+  public boolean abandonDownloads(SimulatedNode through) {
+    if (hasAbandoned) {
+      return false;
+    }
+    hasAbandoned = true;
+    var unstarted = new Key(buckets.getFirst(), "unstarted");
+    var stopped = new Key(buckets.getFirst(), "stopped");
+    var small = new Content(++values, LARGE_BYTES / 64, true, List.of());
+    var large = new Content(++values, 2 * LARGE_BYTES, true, List.of());
+    through.send(
+        node -> {
+          unstarted.put(node, small);
+          unstarted.open(node);
+          unstarted.delete(node);
+          stopped.put(node, large);
+          return stopped.read(
+              node,
+              () -> {
+                stopped.delete(node);
+                new CompletableFuture<Void>().join();
+              });
+        });
+    return true;
   }
 
   /** Replaces the object only if it is the one whose write was acknowledged last. */

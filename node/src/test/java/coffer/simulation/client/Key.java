@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
 /**
@@ -149,15 +150,20 @@ record Key(Bucket bucket, String name, Optional<String> versionId) {
     return download(node, afterFirstBytes).map(Content::valueOf).orElse(Register.ABSENT);
   }
 
+  /** Gets as far as the head of the answer to a GET. */
+  Optional<Source<ByteString, ?>> open(SimulatedProcess node) {
+    return await(stores(node).objects().find(bucket, name, versionId))
+        .map(found -> await(found.read(0, found.info().size(), ROOT)).bytes());
+  }
+
   Optional<byte[]> download(SimulatedProcess node, Runnable afterFirstBytes) {
-    var found = await(stores(node).objects().find(bucket, name, versionId));
-    if (found.isEmpty()) {
+    var bytes = open(node);
+    if (bytes.isEmpty()) {
       return Optional.empty();
     }
     ActorSystem<?> system = node.get(ActorSystem.class);
-    var bytes = await(found.get().read(0, found.get().info().size(), ROOT)).bytes();
     var parts =
-        bytes.runWith(
+        bytes.get().runWith(
             Sink.<ByteString>queue().withAttributes(Attributes.inputBuffer(1, 1)), system);
     var received = new ByteArrayOutputStream();
     for (var part = await(parts.pull()); part.isPresent(); part = await(parts.pull())) {

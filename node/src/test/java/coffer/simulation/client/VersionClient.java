@@ -8,6 +8,7 @@ import coffer.simulation.cluster.SimulatedCluster;
 import coffer.simulation.cluster.SimulatedNode;
 import coffer.simulation.cluster.Time;
 import coffer.simulation.cluster.Violation;
+import coffer.simulation.limit.Limit;
 import coffer.simulation.scheduler.Scheduler;
 import coffer.simulation.scheduler.SimulatedProcess;
 import coffer.simulation.standin.ClientPort;
@@ -27,6 +28,9 @@ final class VersionClient {
   static final String BUCKET = "versions";
 
   private static final String QUEUE = "events";
+  private static final String SMALL_QUEUE =
+      "&Attribute.2.Name=CofferMaximumBacklogSize&Attribute.2.Value=%d"
+          + "&Attribute.3.Name=CofferWhenFull&Attribute.3.Value=refuse";
   private static final int KEYS = 3;
   private static final int MESSAGES_PER_CALL = 10;
   private static final int HIDDEN_SECONDS = 3;
@@ -37,6 +41,10 @@ final class VersionClient {
   private final RandomGenerator random;
   private final Bucket bucket;
   private final Versions versions;
+
+  /** Whether events are consumed only between two rounds. */
+  private final boolean fillsQueue;
+
   private int numbers;
 
   /** Configures the bucket, which must exist. Blocks. */
@@ -46,12 +54,15 @@ final class VersionClient {
     this.random = random;
     long quotaBytes = 200_000L << random.nextInt(4);
     versions = new Versions(quotaBytes);
+    var backlogBytes = Optional.ofNullable(cluster.setup().shrinking().limits().get(Limit.EVENT_BYTES));
+    fillsQueue = backlogBytes.isPresent();
     prepare(
         SignedCall.form(
             "sqs",
             "Action=CreateQueue&Version=2012-11-05&QueueName="
                 + QUEUE
-                + "&Attribute.1.Name=MessageRetentionPeriod&Attribute.1.Value=1209600"));
+                + "&Attribute.1.Name=MessageRetentionPeriod&Attribute.1.Value=1209600"
+ + backlogBytes.map(SMALL_QUEUE::formatted).orElse("")));
     configure("versioning", "Versioning", "<Status>Enabled</Status>");
     configure("quota", "Quota", "<Bytes>" + quotaBytes + "</Bytes>");
     configure(
@@ -80,7 +91,7 @@ final class VersionClient {
     var key = new Key(bucket, "key" + random.nextInt(KEYS));
     var undeleted = versions.undeleted();
     int choice = random.nextInt(12);
-    if (choice < 2) {
+    if (choice < 2 && !fillsQueue) {
       requests.send(through, "receive events", this::receive);
     } else if (choice == 2) {
       write(through, key, true, (node, _) -> mark(node, key));

@@ -1,5 +1,6 @@
 package coffer.simulation.cluster;
 
+import coffer.simulation.limit.Shrinking;
 import java.util.OptionalInt;
 import java.util.random.RandomGenerator;
 
@@ -19,11 +20,12 @@ public record Setup(
     int graceSeconds,
     int garbageIntervalSeconds,
     int quarantineSeconds,
-    int logEntries) {
+    int logEntries,
+ Shrinking shrinking) {
 
   /** Chooses mostly small clusters, which cost less and have less to spare. */
   public static Setup random(
-      RandomGenerator random, OptionalInt fixedNodes, OptionalInt fixedZones) {
+      RandomGenerator random, OptionalInt fixedNodes, OptionalInt fixedZones, Shrinking shrinking) {
     int nodes =
         fixedNodes.orElse(
             random.nextInt(40) == 0
@@ -40,7 +42,7 @@ public record Setup(
         random.nextInt(20, 35),
         random.nextInt(2, 10),
         random.nextInt(60, 90),
-        random.nextBoolean() ? 20_000 : 16 << random.nextInt(4));
+        random.nextBoolean() ? 20_000 : 16 << random.nextInt(4), shrinking);
   }
 
   /** The text of the nodes' configuration file. */

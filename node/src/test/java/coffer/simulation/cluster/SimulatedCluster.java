@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /** The nodes that should be members of a cluster, and the network between them. */
@@ -20,12 +21,17 @@ public final class SimulatedCluster {
 
   private final Setup setup;
   private final Network network;
+  private final Consumer<String> report;
   private final List<SimulatedNode> nodes = new ArrayList<>();
   private List<String> invitation = List.of();
   private int hostsCreated;
   private Duration garbageHold = Duration.ZERO;
 
-  public SimulatedCluster(Setup setup) {
+  /**
+   * @param report is told the label of each limit and period that a node reaches
+   */
+  public SimulatedCluster(Setup setup, Consumer<String> report) {
+    this.report = report;
     this.setup = setup;
     network = new Network(Duration.ofMillis(setup.latencyMillis()));
   }
@@ -54,7 +60,7 @@ public final class SimulatedCluster {
     for (int drive = 0; drive < drives; drive++) {
       host.addDevice(driveBytes(random));
     }
-    var node = new SimulatedNode(host, zone, setup, this::joinOptions);
+    var node = new SimulatedNode(host, zone, setup, this::joinOptions, report);
     nodes.add(node);
     node.start();
     return node;

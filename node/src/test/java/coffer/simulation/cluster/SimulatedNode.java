@@ -12,6 +12,8 @@ import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
 import coffer.node.index.IndexNode;
 import coffer.node.start.NodeSupervisor;
+import coffer.simulation.limit.Limit;
+import coffer.simulation.limit.NodeLimits;
 import coffer.simulation.machine.Device;
 import coffer.simulation.machine.Host;
 import coffer.simulation.scheduler.Scheduler;
@@ -25,11 +27,13 @@ import java.nio.file.Files;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,17 +59,19 @@ public final class SimulatedNode {
   private final String zone;
   private final Setup setup;
   private final Supplier<List<String>> joinOptions;
+  private final NodeLimits limits;
   private List<Device> configured;
   private boolean enabled;
   private String id = "";
   private String lastRefusal = "";
 
-  SimulatedNode(Host host, String zone, Setup setup, Supplier<List<String>> joinOptions)
+  SimulatedNode(Host host, String zone, Setup setup, Supplier<List<String>> joinOptions, Consumer<String> report)
       throws IOException {
     this.host = host;
     this.zone = zone;
     this.setup = setup;
     this.joinOptions = joinOptions;
+    limits = new NodeLimits(new HashMap<>(setup.shrinking().limits()), report);
     configured = host.devices();
     Files.writeString(host.folder().resolve("coffer.conf"), setup.configuration());
   }
@@ -98,6 +104,8 @@ public final class SimulatedNode {
     if (enabled && host.process().isEmpty()) {
       var process = host.newProcess();
       process.put(RatisPatches.LogLength.class, new RatisPatches.LogLength(setup.logEntries()));
+      process.put(NodeLimits.class, limits);
+      setup.shrinking().periods().forEach((period, length) -> process.replaceStatic(period.field().orElseThrow(), length));
       process.onDeath(
           () -> Scheduler.current().after(RESTART_PAUSE.toNanos(), this::startIfEnabled));
       process.spawn(() -> serve(process));
@@ -226,6 +234,11 @@ public final class SimulatedNode {
 
   public ClusterStatus status() {
     return admin(StatusRoutes.STATUS, AdminRoute.NONE).getFirst();
+  }
+
+  /** The limits that are small at present, for the caller to change. They outlast a restart. */
+  public Map<Limit, Long> smallLimits() {
+    return limits.small();
   }
 
   public Host host() {

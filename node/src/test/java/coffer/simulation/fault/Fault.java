@@ -27,6 +27,8 @@ public enum Fault {
   READ_ONLY_DRIVE(Overlap.ANY, DriveFaults.in(Mode.READ_ONLY)),
   FAILING_FLUSHES(Overlap.ANY, DriveFaults.in(Mode.FAILING_FLUSHES)),
   UNMOUNTED_DRIVE(Overlap.ANY, DriveFaults::unmount),
+  FULL_QUEUES(Overlap.ANY, LoadFaults::fillQueues),
+  ABANDONED_DOWNLOADS(Overlap.ANY, LoadFaults::abandonDownloads),
   BIT_ROT(Overlap.ONE_LOSS, DriveFaults::flipBits),
   REPLACED_DRIVE(Overlap.ONE_LOSS, DriveFaults::replace),
   LOST_INDEX(Overlap.NONE, DriveFaults::loseIndex),

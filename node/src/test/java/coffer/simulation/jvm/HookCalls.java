@@ -23,24 +23,23 @@ import java.util.List;
 record HookCalls(Site site, MethodModel method) implements CodeTransform {
   static final ClassDesc HOOKS = ClassDesc.of(Hooks.class.getName());
 
-  private record Local(ClassDesc type, int slot) {}
+  record Local(ClassDesc type, int slot) {}
 
   @Override
   public void atStart(CodeBuilder code) {
-    if (site.atReturn()) {
+    if (site.point() != Site.Point.START) {
       return;
     }
     var original = code.newLabel();
     var proceed = code.newLabel();
     code.invokestatic(HOOKS, "active", MethodTypeDesc.of(CD_boolean)).ifeq(original);
-    call(code, arguments(code));
+    call(code, site, arguments(code));
     code.dup().getstatic(HOOKS, "PROCEED", CD_Object).if_acmpeq(proceed);
     var result = method.methodTypeSymbol().returnType();
     if (result.equals(CD_void)) {
       code.pop();
     } else if (result.isPrimitive()) {
-      code.checkcast(boxOf(result))
-          .invokevirtual(boxOf(result), result.displayName() + "Value", MethodTypeDesc.of(result));
+      unbox(code, result);
     } else {
       code.checkcast(result);
     }
@@ -49,7 +48,7 @@ record HookCalls(Site site, MethodModel method) implements CodeTransform {
 
   @Override
   public void accept(CodeBuilder code, CodeElement element) {
-    if (site.atReturn() && element instanceof ReturnInstruction returning) {
+    if (site.point() == Site.Point.RETURN && element instanceof ReturnInstruction returning) {
       var arguments = arguments(code);
       var kind = returning.typeKind();
       if (kind != TypeKind.VOID) {
@@ -57,8 +56,10 @@ record HookCalls(Site site, MethodModel method) implements CodeTransform {
         code.storeLocal(kind, slot).loadLocal(kind, slot);
         arguments.addFirst(new Local(method.methodTypeSymbol().returnType(), slot));
       }
-      call(code, arguments);
-      code.pop();
+      var inactive = code.newLabel();
+      code.invokestatic(HOOKS, "active", MethodTypeDesc.of(CD_boolean)).ifeq(inactive);
+      call(code, site, arguments);
+      code.pop().labelBinding(inactive);
     }
     code.with(element);
   }
@@ -75,7 +76,7 @@ record HookCalls(Site site, MethodModel method) implements CodeTransform {
     return arguments;
   }
 
-  private void call(CodeBuilder code, List<Local> arguments) {
+  static void call(CodeBuilder code, Site site, List<Local> arguments) {
     code.loadConstant(site.key()).loadConstant(arguments.size()).anewarray(CD_Object);
     for (int number = 0; number < arguments.size(); number++) {
       var type = arguments.get(number).type();
@@ -87,6 +88,11 @@ record HookCalls(Site site, MethodModel method) implements CodeTransform {
     }
     code.invokestatic(
         HOOKS, "call", MethodTypeDesc.of(CD_Object, CD_String, CD_Object.arrayType()));
+  }
+
+  static void unbox(CodeBuilder code, ClassDesc primitive) {
+    code.checkcast(boxOf(primitive))
+        .invokevirtual(boxOf(primitive), primitive.displayName() + "Value", MethodTypeDesc.of(primitive));
   }
 
   private static ClassDesc boxOf(ClassDesc primitive) {

@@ -37,9 +37,9 @@ public record Patch(Site site, Action action) {
       for (var annotation : method.getAnnotations()) {
         patches.addAll(
             switch (annotation) {
-              case Replace replace -> at(replace.value(), false, replacing);
-              case Before before -> at(before.value(), false, observing);
-              case After after -> at(after.value(), true, observing);
+              case Replace replace -> at(replace.value(), Site.Point.START, replacing);
+              case Before before -> at(before.value(), Site.Point.START, observing);
+              case After after -> at(after.value(), Site.Point.RETURN, observing);
               default -> List.of();
             });
       }
@@ -47,8 +47,8 @@ public record Patch(Site site, Action action) {
     return patches;
   }
 
-  private static List<Patch> at(String[] methods, boolean atReturn, Action action) {
-    return Stream.of(methods).map(name -> new Patch(new Site(name, atReturn), action)).toList();
+  private static List<Patch> at(String[] methods, Site.Point point, Action action) {
+    return Stream.of(methods).map(name -> new Patch(new Site(name, point), action)).toList();
   }
 
   private static @Nullable Object invoke(Method method, Object[] arguments) throws Throwable {

@@ -1,5 +1,6 @@
 package coffer.simulation.jvm;
 
+import coffer.simulation.limit.Period;
 import java.lang.classfile.constantpool.FieldRefEntry;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -26,11 +27,14 @@ public final class ProcessStatics {
           "org/apache/ratis/server/metrics/RaftServerMetricsImpl.METRICS",
           "org/apache/ratis/util/BatchLogger.LOG_CACHE");
 
+  /** Each seed has its own values for these. */
+  private static final Set<String> PERIODS = Set.copyOf(Period.fields());
+
   private ProcessStatics() {}
 
   static boolean includes(FieldRefEntry field) {
     return isNodeCode(field.owner().asInternalName())
-        && (TYPES.matcher(field.type().stringValue()).matches() || FIELDS.contains(nameOf(field)));
+        && (TYPES.matcher(field.type().stringValue()).matches() || FIELDS.contains(nameOf(field)) || PERIODS.contains(nameOf(field)));
   }
 
   static String nameOf(FieldRefEntry field) {

@@ -122,7 +122,7 @@ final class Rewriter {
     }
     for (var site : sites) {
       if (site.matches(method)) {
-        transform = transform.andThen(new HookCalls(site, method));
+        transform = transform.andThen(site.point() == Site.Point.BOUND ? new BoundCalls(site, method) : new HookCalls(site, method));
       }
     }
     builder.transformMethod(method, MethodTransform.transformingCode(transform));

@@ -7,17 +7,26 @@ import java.lang.classfile.MethodModel;
  *
  * @param method {@code package.Class#name}, which means all overloads unless the beginning of a
  *     descriptor follows, as in {@code java.lang.Thread#join(J}
- * @param atReturn whether the hook is called when the method returns, and not when it begins
  */
-public record Site(String method, boolean atReturn) {
-  private static final String AT_RETURN = "after ";
+public record Site(String method, Point point) {
+  /** A comparison with a smaller number is taken to be about something other than a bound. */
+  public static final int BOUND_MIN = 16;
+
+  /** Where in the method the hook is called. */
+  public enum Point {
+    START,
+    RETURN,
+    /** Before the comparison of a count with its bound; see {@link BoundCalls}. */
+    BOUND
+  }
 
   static Site parse(String key) {
-    return new Site(key.replace(AT_RETURN, ""), key.startsWith(AT_RETURN));
+    var words = key.split(" ", 2);
+    return new Site(words[1], Point.valueOf(words[0]));
   }
 
   public String key() {
-    return atReturn ? AT_RETURN + method : method;
+    return point + " " + method;
   }
 
   /** The internal name of the class. */
@@ -29,6 +38,7 @@ public record Site(String method, boolean atReturn) {
     var wanted = method.substring(method.indexOf('#') + 1);
     return candidate.code().isPresent()
         && (candidate.methodName().stringValue() + candidate.methodType().stringValue())
-            .startsWith(wanted.contains("(") ? wanted : wanted + "(");
+            .startsWith(wanted.contains("(") ? wanted : wanted + "(")
+        && (point != Point.BOUND || BoundCalls.find(candidate).isPresent());
   }
 }

@@ -64,6 +64,7 @@ final class HookReceiver implements Hooks.Receiver {
 
   @Override
   public void putStatic(String field, Object value) {
-    SimulatedProcess.current().statics.put(field, value);
+    var process = SimulatedProcess.current();
+    process.statics.put(field, process.replacedStatics.getOrDefault(field, value));
   }
 }

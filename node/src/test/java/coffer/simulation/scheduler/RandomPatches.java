@@ -14,7 +14,7 @@ public final class RandomPatches {
   private RandomPatches() {}
 
   /** A class is initialized only in the first run of a JVM, so that must not affect the run. */
-  static boolean isInClassInitializer() {
+  public static boolean isInClassInitializer() {
     return StackWalker.getInstance()
         .walk(frames -> frames.anyMatch(frame -> frame.getMethodName().equals("<clinit>")));
   }

@@ -23,6 +23,7 @@ public final class SimulatedProcess {
   private final Map<Class<?>, Object> parts = new HashMap<>();
   private final List<Task> cleanups = new ArrayList<>();
   final Map<String, Object> statics = new HashMap<>();
+  final Map<String, Object> replacedStatics = new HashMap<>();
   private long threadsCreated;
   private int pauses;
   private boolean alive = true;
@@ -120,6 +121,12 @@ public final class SimulatedProcess {
 
   public <T> T get(Class<T> type) {
     return find(type).orElseThrow();
+  }
+
+  /** Gives one of the {@code ProcessStatics} a value, whatever its class initializes it to. */
+  public void replaceStatic(String field, Object value) {
+    replacedStatics.put(field, value);
+    statics.put(field, value);
   }
 
   public void shiftClock(Duration by) {
