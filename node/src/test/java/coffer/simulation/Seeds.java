@@ -68,6 +68,8 @@ public final class Seeds {
   private Optional<String> symptom(Scenario scenario, Optional<PastBug> bug) {
     var result = Run.of(scenario, Simulation.patches(bug.stream().toList(), coverage), coverage);
     faults += result.faults().size();
+    // Only a full collection frees the direct buffers of the killed nodes.
+    System.gc();
     System.out.printf(
         "seed %d %s: %d nodes, %d faults, %d requests, %d simulated seconds, trace %016x%n",
         scenario.seed(),

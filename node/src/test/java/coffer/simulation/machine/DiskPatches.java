@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.rocksdb.Cache;
 import org.rocksdb.DBOptionsInterface;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -87,6 +88,11 @@ public final class DiskPatches {
     var iterators = OpenFiles.current().iterators;
     iterators.removeIf(earlier -> !earlier.isOwningHandle());
     iterators.add(iterator);
+  }
+
+  @After("org.rocksdb.Cache#<init>")
+  static void created(Cache cache) {
+    OpenFiles.current().caches.add(cache);
   }
 
   @Before("org.rocksdb.RocksDB#syncWal")

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.rocksdb.Cache;
 import org.rocksdb.MutableDBOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -18,6 +19,7 @@ final class OpenFiles {
   final List<SimulatedFile> channels = new ArrayList<>();
   final List<RocksIterator> iterators = new ArrayList<>();
   final List<Database> databases = new ArrayList<>();
+  final List<Cache> caches = new ArrayList<>();
 
   /** A database that is open for writing, and the lengths of its logs at their last sync. */
   record Database(RocksDB rocks, Path folder, Device device, Map<Path, Long> syncedBytes) {
@@ -54,5 +56,6 @@ final class OpenFiles {
         database.crash();
       }
     }
+    caches.forEach(Cache::close);
   }
 }
