@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 
@@ -51,22 +52,15 @@ public record Checks(SimulatedCluster cluster, Clients clients, Coverage coverag
     Time.require(
         "the old shards bring all objects back",
         RECOVERY_MAX,
-        () -> cluster.nodes().stream().flatMap(node -> complaints(look(node)).stream()).toList());
+        () -> {
+ var statuses = new TreeMap<String, ClusterStatus>();
+ cluster.nodes().forEach(node -> statuses.put(node.toString(), look(node)));
+ return Objections.toReturnOfShards(statuses);
+ });
   }
 
   private List<String> complaints() {
-    return complaints(status(cluster.any()));
-  }
-
-  private static List<String> complaints(ClusterStatus status) {
-    var complaints = new ArrayList<String>();
-    status.conditions().stream()
-        .filter(condition -> condition.severity() != Condition.Severity.INFO)
-        .forEach(condition -> complaints.add(condition.name() + ": " + condition.summary()));
-    if (status.canFail().now() == null || status.canFail().limit() != null) {
-      complaints.add("the fault tolerance is below its target: " + status.canFail().limit());
-    }
-    return complaints;
+    return Objections.toHealth(status(cluster.any()));
   }
 
   private ClusterStatus look(SimulatedNode node) {
@@ -81,9 +75,7 @@ public record Checks(SimulatedCluster cluster, Clients clients, Coverage coverag
 
   private ClusterStatus status(SimulatedNode node) {
     var status = look(node);
-    if (status.countOf(ConditionKind.BLOBS_LOST) > 0) {
-      throw new Violation("no blob is reported lost", List.of(node + ": " + status.blobs()));
-    }
+    Violation.unlessEmpty("no blob is reported lost", Objections.toLoss(status).stream().map(loss -> node + ": " + loss).toList());
     return status;
   }
 
@@ -120,12 +112,7 @@ public record Checks(SimulatedCluster cluster, Clients clients, Coverage coverag
         "damaged pieces are repaired",
         RECOVERY_MAX,
         () ->
-            cluster.any().admin(CheckRoutes.CHECK, new CheckRoutes.Extent(null, true)).stream()
-                .filter(event -> !(event instanceof CheckEvent.End))
-                .filter(
-                    event -> !(event instanceof CheckEvent.Progress read && read.badPieces() == 0))
-                .map(CheckEvent::toString)
-                .toList());
+Objections.toDeepCheck(cluster.any().admin(CheckRoutes.CHECK, new CheckRoutes.Extent(null, true))));
   }
 
   /** Requires that exactly the pieces of the layout remain, and that the repair then rests. */
@@ -141,9 +128,8 @@ public record Checks(SimulatedCluster cluster, Clients clients, Coverage coverag
         () -> {
           long before = coverage.count(RareBranch.PIECE_REWRITTEN);
           Time.sleep(IDLE_WINDOW);
-          return coverage.count(RareBranch.PIECE_REWRITTEN) == before
-              ? complaints()
-              : List.of("pieces are still written");
+long written = coverage.count(RareBranch.PIECE_REWRITTEN) - before;
+ return Objections.toRest(written, status(cluster.any()));
         });
   }
 

@@ -191,9 +191,7 @@ final class VersionClient {
           } while (received > 0);
           var found = new ArrayList<>(versions.differencesOfEvents(listed));
           var use = through.ask(node -> Key.await(Key.stores(node).buckets().use(bucket)));
-          if (!use.equals(Optional.of(Versions.useOf(listed)))) {
-            found.add("the use is " + use + ", and the versions have " + Versions.useOf(listed));
-          }
+found.addAll(Versions.differenceOfUse(listed, use));
           return found;
         });
   }

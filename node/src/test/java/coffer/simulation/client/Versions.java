@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -106,7 +107,16 @@ final class Versions {
     return bytes > quotaBytes ? List.of(bytes + " bytes exceed " + quotaBytes) : List.of();
   }
 
-  static QuotaUse useOf(List<Version> versions) {
+  /**
+   * @param reported empty if the store does not know it
+   */
+  static List<String> differenceOfUse(List<Version> listed, Optional<QuotaUse> reported) {
+    return reported.equals(Optional.of(useOf(listed)))
+        ? List.of()
+        : List.of("the use is " + reported + ", and the versions have " + useOf(listed));
+  }
+
+  private static QuotaUse useOf(List<Version> versions) {
     return new QuotaUse(versions.stream().mapToLong(Version::bytes).sum(), versions.size());
   }
 

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import coffer.simulation.client.Versions.Event;
 import coffer.simulation.client.Versions.Version;
+import coffer.store.bucket.QuotaUse;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class VersionsTest {
@@ -66,6 +68,15 @@ final class VersionsTest {
     versions.beginDeletion(first);
     assertEquals(List.of(), versions.excess());
     assertEquals(1, contradictions(third, second, first));
+  }
+
+  @Test
+  void inexactOrUnknownUseIsFound() {
+    var listed = List.of(new Version("key", "marker", Register.ABSENT, 0), second, first);
+    assertEquals(List.of(), Versions.differenceOfUse(listed, Optional.of(new QuotaUse(20, 3))));
+    assertEquals(1, Versions.differenceOfUse(listed, Optional.of(new QuotaUse(21, 3))).size());
+    assertEquals(1, Versions.differenceOfUse(listed, Optional.of(new QuotaUse(20, 2))).size());
+    assertEquals(1, Versions.differenceOfUse(listed, Optional.empty()).size());
   }
 
   @Test

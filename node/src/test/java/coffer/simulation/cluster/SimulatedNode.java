@@ -170,6 +170,11 @@ public final class SimulatedNode {
     return !id.isEmpty() && port().isPresent();
   }
 
+  /** Why its last start has failed, or why it has ended itself; empty after a start that succeeds. */
+  public String lastRefusal() {
+    return lastRefusal;
+  }
+
   /** Why it does not serve; empty if it does. */
   public List<String> absence() {
     return serves() ? List.of() : List.of(this + " does not serve. " + lastRefusal);

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Waits in simulated time. */
@@ -24,7 +25,11 @@ public final class Time {
 
   /** Polls until there are no objections or the time is over, and returns the last objections. */
   public static List<String> poll(Duration limit, Supplier<List<String>> objections) {
-    var begun = now();
+    return poll(limit, objections, Time::now, Time::sleep);
+  }
+
+  static List<String> poll(Duration limit, Supplier<List<String>> objections, Supplier<Duration> clock, Consumer<Duration> sleep) {
+    var begun = clock.get();
     while (true) {
       List<String> found;
       try {
@@ -32,11 +37,11 @@ public final class Time {
       } catch (CompletionException failedRequest) {
         found = List.of(failedRequest.getMessage());
       }
-      var waited = now().minus(begun);
+      var waited = clock.get().minus(begun);
       if (found.isEmpty() || waited.compareTo(limit) >= 0) {
         return found;
       }
-      Scheduler.current().block(Math.clamp(waited.toNanos() / 3, POLL_NANOS_MIN, POLL_NANOS_MAX));
+      sleep.accept(Duration.ofNanos(Math.clamp(waited.toNanos() / 3, POLL_NANOS_MIN, POLL_NANOS_MAX)));
     }
   }
 

@@ -4,6 +4,7 @@ import coffer.node.cluster.status.Tolerance;
 import coffer.node.index.IndexNode;
 import coffer.node.index.log.LogPeer;
 import coffer.node.index.record.Garbage;
+import coffer.simulation.check.Objections;
 import coffer.simulation.cluster.SimulatedCluster;
 import coffer.simulation.cluster.SimulatedNode;
 import coffer.simulation.cluster.Time;
@@ -92,9 +93,7 @@ final class Drills {
     Time.sleep(SHORT_PAUSE);
     process.resume();
     Time.sleep(SHORT_PAUSE);
-    if (before.leader() && !log.leadership().equals(before)) {
-      throw new Violation("a short pause causes no election", List.of(leader + " was deposed"));
-    }
+Violation.unlessEmpty("a short pause causes no election", Objections.toElection(before, log.leadership()));
   }
 
   /** Restarts other nodes one by one during uploads, of which one is slow and the others idle. */
@@ -159,7 +158,7 @@ final class Drills {
     Time.require(
         "garbage-grace ends under frequent elections",
         TIMER_SLACK.plusSeconds(2L * cluster.setup().graceSeconds()).plus(cluster.garbageHold()),
-        () -> garbage(cluster).stream().filter(garbage::contains).toList());
+        () -> Objections.toKeptGarbage(garbage, garbage(cluster)));
     var absent = fault.victim();
     // The last node of a zone is never put out.
     if (cluster.nodesIn(absent.zone()).size() > 1) {
@@ -174,10 +173,7 @@ final class Drills {
         "out-after ends under frequent elections",
         TIMER_SLACK.plusSeconds(cluster.setup().outAfterSeconds()),
         () ->
-            cluster.any().status().layout().absent().stream()
-                    .anyMatch(one -> one.node().equals(absent.id()))
-                ? List.of()
-                : List.of("there is no verdict on " + absent));
+Objections.toMissingVerdict(cluster.any().status(), absent.id()));
     absent.start();
   }
 

@@ -5,6 +5,7 @@ import coffer.node.cluster.recover.Recovery;
 import coffer.node.index.IndexNode;
 import coffer.node.index.log.LogPeer;
 import coffer.node.runtime.Folders;
+import coffer.simulation.check.Objections;
 import coffer.simulation.cluster.SimulatedNode;
 import coffer.simulation.cluster.Time;
 import coffer.simulation.cluster.Violation;
@@ -27,7 +28,7 @@ final class LostQuorum implements Operator {
   private static final Duration STEP_MAX = Duration.ofMinutes(10);
   private static final Duration CATCHING_UP = Duration.ofSeconds(5);
   private static final Duration WAIT = Duration.ofSeconds(30);
-  private static final Duration FENCED_WITHIN = Duration.ofSeconds(20);
+  private static final Duration FENCED_WITHIN = Duration.ofMinutes(3);
 
   private final Injection fault;
   private boolean interrupts;
@@ -103,10 +104,9 @@ final class LostQuorum implements Operator {
 
   private static void requireFenced(Injection fault, SimulatedNode lost) {
     lost.start();
-    Time.sleep(FENCED_WITHIN);
-    if (lost.serves()) {
-      throw new Violation("a lost node is fenced", List.of(lost + " serves"));
-    }
+    // The wait ends as soon as the node serves or refuses to.
+    Time.poll(FENCED_WITHIN, () -> lost.serves() ? List.of() : Objections.toFence(false, lost.lastRefusal()));
+Violation.unlessEmpty("a lost node is fenced", Objections.toFence(lost.serves(), lost.lastRefusal()));
     fault.hold(lost);
     lost.kill();
   }
