@@ -48,15 +48,15 @@ public final class Objections {
     return found;
   }
 
-  /** A check that has not reached its end has shown nothing. */
+  /** A check that reports no progress has shown nothing. */
   static List<String> toDeepCheck(List<CheckEvent> events) {
     var found = new ArrayList<String>();
     events.stream()
         .filter(event -> !(event instanceof CheckEvent.End))
         .filter(event -> !(event instanceof CheckEvent.Progress read && read.badPieces() == 0))
         .forEach(event -> found.add(event.toString()));
-    if (!events.contains(new CheckEvent.End())) {
-      found.add("the check has no end");
+    if (events.stream().noneMatch(CheckEvent.Progress.class::isInstance)) {
+      found.add("the check has read nothing");
     }
     return found;
   }

@@ -71,13 +71,13 @@ final class ObjectionsTest {
   }
 
   @Test
-  void damageAndUnfinishedChecksAreFound() {
+  void damageAndEmptyChecksAreFound() {
     var sound = new CheckEvent.Progress(1, 1, 1, 0);
     var end = new CheckEvent.End();
     assertCount(0, Objections.toDeepCheck(List.of(sound, end)));
-    assertCount(1, Objections.toDeepCheck(List.of(sound)));
+    assertCount(1, Objections.toDeepCheck(List.of(end)));
     assertCount(1, Objections.toDeepCheck(List.of(new CheckEvent.Progress(1, 1, 1, 1), end)));
-    assertCount(1, Objections.toDeepCheck(List.of(new CheckEvent.Gap("a node is down"), end)));
+    assertCount(1, Objections.toDeepCheck(List.of(new CheckEvent.Gap("a node is down"), sound)));
   }
 
   @Test

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
-final class RewriterTest {
+final class RewritingTest {
   private static List<String> questionsAboutTheProcessors(byte[] type) {
     return Rewriter.FORMAT.parse(type).methods().stream()
         .flatMap(method -> method.code().orElseThrow().elementStream())
@@ -37,7 +37,7 @@ final class RewriterTest {
 
   @Test
   void boundIsALargeConstantOrElseAVariable() throws IOException {
-    var self = RewriterTest.class.getName().replace('.', '/');
+    var self = RewritingTest.class.getName().replace('.', '/');
     assertEquals(OptionalInt.of(2), boundIn(self, "hasRoom"));
     assertEquals(OptionalInt.of(1), boundIn(self, "fits"));
     assertEquals(OptionalInt.empty(), boundIn(self, "boundIn"));
