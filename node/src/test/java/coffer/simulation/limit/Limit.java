@@ -20,9 +20,10 @@ public enum Limit {
   OPEN_PIECES(Span.FAULT, 0, 2, "node.storage.replica.ChunkHandler#begin"),
   FINISHED_PIECES(Span.FAULT, 0, 1, "node.storage.replica.ChunkHandler#end"),
   RECEIVED_BYTES(Span.FAULT, 0, 200_000, "node.storage.replica.ChunkHandler#write"),
+  /** While it overflows, a node cannot tell what it lacks, and so no decommission finishes. */
+  NEW_BLOBS(Span.FAULT, 0, 2, "node.storage.repair.AppliedBlobs#add"),
   LAGGING_BYTES(Span.RUN, 0, 200_000, "node.storage.replica.Stragglers#hasRoomFor"),
   AWAITED_ENTRIES(Span.RUN, 0, 1, "node.index.group.AppliedWaits#await"),
-  NEW_BLOBS(Span.RUN, 1, 3, "node.storage.repair.AppliedBlobs#add"),
   MISSING_PIECES(Span.RUN, 1, 3, "node.storage.repair.Shortfall#name"),
   DOUBTED_PIECES(Span.RUN, 1, 1, "node.storage.repair.LocalCopies#inspect"),
   DEFERRED_REPAIRS(
@@ -46,7 +47,7 @@ public enum Limit {
 
   /** For how long a limit is small. */
   public enum Span {
-    /** A small one refuses most requests, so the cluster recovers only after it has ended. */
+    /** A small one is a lasting overload, so the cluster recovers only after it has ended. */
     FAULT,
     /** The cluster must also recover with it. */
     RUN
