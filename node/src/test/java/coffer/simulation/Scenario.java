@@ -32,14 +32,20 @@ record Scenario(long seed, Setup setup, List<Step> steps) {
     Collections.shuffle(kinds, random);
     kinds.subList(Math.min(kinds.size(), random.nextInt(4, 16)), kinds.size()).clear();
     var forLimits = new SplittableRandom(Long.reverse(seed));
-    if (options.faults(bug).contains(Fault.FULL_QUEUES) && !kinds.contains(Fault.FULL_QUEUES) && forLimits.nextInt(3) == 0) {
+    if (options.faults(bug).contains(Fault.FULL_QUEUES)
+        && !kinds.contains(Fault.FULL_QUEUES)
+        && forLimits.nextInt(3) == 0) {
       // Half of all seeds then have small limits, since there are many to reach.
       kinds.add(Fault.FULL_QUEUES);
     }
-    var shrinking = Shrinking.random(forLimits, kinds.contains(Fault.FULL_QUEUES),
-        kinds.contains(Fault.ROLLING_RESTART) || kinds.contains(Fault.NEW_MACHINES));
+    var shrinking =
+        Shrinking.random(
+            forLimits,
+            kinds.contains(Fault.FULL_QUEUES),
+            kinds.contains(Fault.ROLLING_RESTART) || kinds.contains(Fault.NEW_MACHINES));
     var setup =
-        Setup.random(forSetup, options.number("nodes", seed), options.number("zones", seed), shrinking);
+        Setup.random(
+            forSetup, options.number("nodes", seed), options.number("zones", seed), shrinking);
     int pauseMillisMax = 1_500 << random.nextInt(3);
     var steps = new ArrayList<Step>();
     int round = 0;

@@ -38,8 +38,8 @@ final class Simulation {
           RatisPatches.class,
           ZonePatches.class,
           NodePatches.class,
- LimitPatches.class,
- PeriodPatches.class);
+          LimitPatches.class,
+          PeriodPatches.class);
 
   private static final int SEEDS_WORTH_OPTIMIZING = 10;
 

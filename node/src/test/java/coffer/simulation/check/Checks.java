@@ -3,9 +3,7 @@ package coffer.simulation.check;
 import coffer.admin.AdminRoute;
 import coffer.node.admin.storage.CheckRoutes;
 import coffer.node.admin.storage.QuarantineRoutes;
-import coffer.node.cluster.check.CheckEvent;
 import coffer.node.cluster.status.ClusterStatus;
-import coffer.node.cluster.status.Condition;
 import coffer.node.cluster.status.ConditionKind;
 import coffer.node.cluster.status.Tolerance;
 import coffer.node.index.IndexNode;
@@ -17,7 +15,6 @@ import coffer.simulation.cluster.Time;
 import coffer.simulation.cluster.Violation;
 import coffer.simulation.scheduler.Scheduler;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.TreeMap;
@@ -44,7 +41,13 @@ public record Checks(SimulatedCluster cluster, Clients clients, Coverage coverag
 
   public void requireHealth() {
     cluster.nodes().forEach(node -> Time.require("every node starts", RECOVERY_MAX, node::absence));
-    Time.require("health returns", RECOVERY_MAX, this::complaints);
+    Time.require(
+        "health returns",
+        RECOVERY_MAX,
+        () -> {
+          clients.relieveQueue();
+          return complaints();
+        });
   }
 
   /** As {@link #requireHealth}, after a loss that the status was right to report. */
@@ -53,10 +56,11 @@ public record Checks(SimulatedCluster cluster, Clients clients, Coverage coverag
         "the old shards bring all objects back",
         RECOVERY_MAX,
         () -> {
- var statuses = new TreeMap<String, ClusterStatus>();
- cluster.nodes().forEach(node -> statuses.put(node.toString(), look(node)));
- return Objections.toReturnOfShards(statuses);
- });
+          clients.relieveQueue();
+          var statuses = new TreeMap<String, ClusterStatus>();
+          cluster.nodes().forEach(node -> statuses.put(node.toString(), look(node)));
+          return Objections.toReturnOfShards(statuses);
+        });
   }
 
   private List<String> complaints() {
@@ -75,7 +79,9 @@ public record Checks(SimulatedCluster cluster, Clients clients, Coverage coverag
 
   private ClusterStatus status(SimulatedNode node) {
     var status = look(node);
-    Violation.unlessEmpty("no blob is reported lost", Objections.toLoss(status).stream().map(loss -> node + ": " + loss).toList());
+    Violation.unlessEmpty(
+        "no blob is reported lost",
+        Objections.toLoss(status).stream().map(loss -> node + ": " + loss).toList());
     return status;
   }
 
@@ -112,7 +118,8 @@ public record Checks(SimulatedCluster cluster, Clients clients, Coverage coverag
         "damaged pieces are repaired",
         RECOVERY_MAX,
         () ->
-Objections.toDeepCheck(cluster.any().admin(CheckRoutes.CHECK, new CheckRoutes.Extent(null, true))));
+            Objections.toDeepCheck(
+                cluster.any().admin(CheckRoutes.CHECK, new CheckRoutes.Extent(null, true))));
   }
 
   /** Requires that exactly the pieces of the layout remain, and that the repair then rests. */
@@ -128,8 +135,8 @@ Objections.toDeepCheck(cluster.any().admin(CheckRoutes.CHECK, new CheckRoutes.Ex
         () -> {
           long before = coverage.count(RareBranch.PIECE_REWRITTEN);
           Time.sleep(IDLE_WINDOW);
-long written = coverage.count(RareBranch.PIECE_REWRITTEN) - before;
- return Objections.toRest(written, status(cluster.any()));
+          long written = coverage.count(RareBranch.PIECE_REWRITTEN) - before;
+          return Objections.toRest(written, status(cluster.any()));
         });
   }
 

@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Counts what runs have reached: faults, rare branches, limits, the ends of periods, conditions of the status and warnings. */
+/**
+ * Counts what runs have reached: faults, rare branches, limits, the ends of periods, conditions of
+ * the status and warnings.
+ */
 public final class Coverage {
   private final Map<String, Long> counts = new TreeMap<>();
 

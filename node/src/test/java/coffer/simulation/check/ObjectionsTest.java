@@ -3,12 +3,12 @@ package coffer.simulation.check;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import coffer.node.cluster.check.CheckEvent;
-import coffer.node.cluster.status.LayoutStatus;
 import coffer.node.cluster.status.BlobCounts;
 import coffer.node.cluster.status.CanFail;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.Condition;
 import coffer.node.cluster.status.ConditionKind;
+import coffer.node.cluster.status.LayoutStatus;
 import coffer.node.cluster.status.Tolerance;
 import coffer.node.index.log.ReplicatedLog.Leadership;
 import java.util.List;
@@ -52,7 +52,10 @@ final class ObjectionsTest {
   void conditionsAndLowOrUnknownToleranceAreFound() {
     assertCount(0, Objections.toHealth(HEALTHY));
     assertCount(1, Objections.toHealth(LOST));
-    for (var low : List.of(new CanFail(null, ONE, null, List.of()), new CanFail(Tolerance.NONE, ONE, "a node is down", List.of()))) {
+    for (var low :
+        List.of(
+            new CanFail(null, ONE, null, List.of()),
+            new CanFail(Tolerance.NONE, ONE, "a node is down", List.of()))) {
       assertCount(1, Objections.toHealth(status(low, 0L)));
     }
   }

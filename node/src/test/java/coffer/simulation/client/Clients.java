@@ -248,6 +248,11 @@ public final class Clients {
     }
   }
 
+  /** A queue of events that a seed lets fill up is a true complaint, until this has emptied it. */
+  public void relieveQueue() {
+    versions.ifPresent(VersionClient::relieveQueue);
+  }
+
   public void setPaused(boolean paused) {
     this.paused = paused;
   }

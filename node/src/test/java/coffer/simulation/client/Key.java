@@ -163,8 +163,9 @@ record Key(Bucket bucket, String name, Optional<String> versionId) {
     }
     ActorSystem<?> system = node.get(ActorSystem.class);
     var parts =
-        bytes.get().runWith(
-            Sink.<ByteString>queue().withAttributes(Attributes.inputBuffer(1, 1)), system);
+        bytes
+            .get()
+            .runWith(Sink.<ByteString>queue().withAttributes(Attributes.inputBuffer(1, 1)), system);
     var received = new ByteArrayOutputStream();
     for (var part = await(parts.pull()); part.isPresent(); part = await(parts.pull())) {
       if (received.size() == 0) {

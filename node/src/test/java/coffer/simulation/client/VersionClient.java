@@ -42,7 +42,7 @@ final class VersionClient {
   private final Bucket bucket;
   private final Versions versions;
 
-  /** Whether events are consumed only between two rounds. */
+  /** Whether events are consumed only when the health is checked. */
   private final boolean fillsQueue;
 
   private int numbers;
@@ -54,7 +54,8 @@ final class VersionClient {
     this.random = random;
     long quotaBytes = 200_000L << random.nextInt(4);
     versions = new Versions(quotaBytes);
-    var backlogBytes = Optional.ofNullable(cluster.setup().shrinking().limits().get(Limit.EVENT_BYTES));
+    var backlogBytes =
+        Optional.ofNullable(cluster.setup().shrinking().limits().get(Limit.EVENT_BYTES));
     fillsQueue = backlogBytes.isPresent();
     prepare(
         SignedCall.form(
@@ -62,7 +63,7 @@ final class VersionClient {
             "Action=CreateQueue&Version=2012-11-05&QueueName="
                 + QUEUE
                 + "&Attribute.1.Name=MessageRetentionPeriod&Attribute.1.Value=1209600"
- + backlogBytes.map(SMALL_QUEUE::formatted).orElse("")));
+                + backlogBytes.map(SMALL_QUEUE::formatted).orElse("")));
     configure("versioning", "Versioning", "<Status>Enabled</Status>");
     configure("quota", "Quota", "<Bytes>" + quotaBytes + "</Bytes>");
     configure(
@@ -147,6 +148,20 @@ final class VersionClient {
     return new Key(bucket, version.key(), Optional.of(version.id()));
   }
 
+  /** Empties the queue if nobody consumes it otherwise. Fails as a request does. */
+  void relieveQueue() {
+    if (fillsQueue) {
+      receiveAll(cluster.any());
+    }
+  }
+
+  private void receiveAll(SimulatedNode through) {
+    int received;
+    do {
+      received = through.ask(this::receive);
+    } while (received > 0);
+  }
+
   /** Takes some messages from the queue, and returns their number. */
   private int receive(SimulatedProcess node) throws IOException {
     var queue = Queue.id(Key.ACCOUNT, QUEUE);
@@ -185,13 +200,10 @@ final class VersionClient {
           var listed = through.ask(this::readAll);
           Violation.unlessEmpty(
               "the requests explain the versions", versions.contradictions(listed));
-          int received;
-          do {
-            received = through.ask(this::receive);
-          } while (received > 0);
+          receiveAll(through);
           var found = new ArrayList<>(versions.differencesOfEvents(listed));
           var use = through.ask(node -> Key.await(Key.stores(node).buckets().use(bucket)));
-found.addAll(Versions.differenceOfUse(listed, use));
+          found.addAll(Versions.differenceOfUse(listed, use));
           return found;
         });
   }

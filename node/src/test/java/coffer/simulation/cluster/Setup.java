@@ -21,7 +21,7 @@ public record Setup(
     int garbageIntervalSeconds,
     int quarantineSeconds,
     int logEntries,
- Shrinking shrinking) {
+    Shrinking shrinking) {
 
   /** Chooses mostly small clusters, which cost less and have less to spare. */
   public static Setup random(
@@ -42,7 +42,8 @@ public record Setup(
         random.nextInt(20, 35),
         random.nextInt(2, 10),
         random.nextInt(60, 90),
-        random.nextBoolean() ? 20_000 : 16 << random.nextInt(4), shrinking);
+        random.nextBoolean() ? 20_000 : 16 << random.nextInt(4),
+        shrinking);
   }
 
   /** The text of the nodes' configuration file. */

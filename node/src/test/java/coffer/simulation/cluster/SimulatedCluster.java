@@ -1,6 +1,5 @@
 package coffer.simulation.cluster;
 
-import coffer.node.backup.service.GarbageHold;
 import coffer.node.index.IndexNode;
 import coffer.node.start.ClusterFolder;
 import coffer.simulation.machine.Host;
@@ -10,6 +9,7 @@ import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -83,9 +83,9 @@ public final class SimulatedCluster {
     nodes.remove(node);
   }
 
-  /** Notes that a backup has begun, whose hold on garbage outlasts it if it is interrupted. */
-  public void noteBackup() {
-    garbageHold = GarbageHold.LASTS;
+  /** Notes that an interrupted backup or an abandoned download may hold garbage for so long. */
+  public void noteHold(Duration longest) {
+    garbageHold = Collections.max(List.of(garbageHold, longest));
   }
 
   /** For how much longer than usual the cluster may keep garbage. */

@@ -65,7 +65,12 @@ public final class SimulatedNode {
   private String id = "";
   private String lastRefusal = "";
 
-  SimulatedNode(Host host, String zone, Setup setup, Supplier<List<String>> joinOptions, Consumer<String> report)
+  SimulatedNode(
+      Host host,
+      String zone,
+      Setup setup,
+      Supplier<List<String>> joinOptions,
+      Consumer<String> report)
       throws IOException {
     this.host = host;
     this.zone = zone;
@@ -105,7 +110,10 @@ public final class SimulatedNode {
       var process = host.newProcess();
       process.put(RatisPatches.LogLength.class, new RatisPatches.LogLength(setup.logEntries()));
       process.put(NodeLimits.class, limits);
-      setup.shrinking().periods().forEach((period, length) -> process.replaceStatic(period.field().orElseThrow(), length));
+      setup
+          .shrinking()
+          .periods()
+          .forEach((period, length) -> process.replaceStatic(period.field().orElseThrow(), length));
       process.onDeath(
           () -> Scheduler.current().after(RESTART_PAUSE.toNanos(), this::startIfEnabled));
       process.spawn(() -> serve(process));
@@ -170,7 +178,9 @@ public final class SimulatedNode {
     return !id.isEmpty() && port().isPresent();
   }
 
-  /** Why its last start has failed, or why it has ended itself; empty after a start that succeeds. */
+  /**
+   * Why its last start has failed, or why it has ended itself; empty after a start that succeeds.
+   */
   public String lastRefusal() {
     return lastRefusal;
   }

@@ -28,7 +28,11 @@ public final class Time {
     return poll(limit, objections, Time::now, Time::sleep);
   }
 
-  static List<String> poll(Duration limit, Supplier<List<String>> objections, Supplier<Duration> clock, Consumer<Duration> sleep) {
+  static List<String> poll(
+      Duration limit,
+      Supplier<List<String>> objections,
+      Supplier<Duration> clock,
+      Consumer<Duration> sleep) {
     var begun = clock.get();
     while (true) {
       List<String> found;
@@ -41,7 +45,8 @@ public final class Time {
       if (found.isEmpty() || waited.compareTo(limit) >= 0) {
         return found;
       }
-      sleep.accept(Duration.ofNanos(Math.clamp(waited.toNanos() / 3, POLL_NANOS_MIN, POLL_NANOS_MAX)));
+      sleep.accept(
+          Duration.ofNanos(Math.clamp(waited.toNanos() / 3, POLL_NANOS_MIN, POLL_NANOS_MAX)));
     }
   }
 

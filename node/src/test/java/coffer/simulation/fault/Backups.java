@@ -3,6 +3,7 @@ package coffer.simulation.fault;
 import coffer.node.backup.Backup;
 import coffer.node.backup.place.FolderPlace;
 import coffer.node.backup.restore.BucketRestore;
+import coffer.node.backup.service.GarbageHold;
 import coffer.simulation.client.Clients;
 import coffer.simulation.cluster.Time;
 import coffer.simulation.machine.Host;
@@ -30,7 +31,7 @@ final class Backups {
   static void backUpAndRestore(Injection fault) {
     if (fault.claim(PLACE)) {
       fault.begin("the cluster");
-      fault.cluster.noteBackup();
+      fault.cluster.noteHold(GarbageHold.LASTS);
       long bytesPerSecond = 500_000L << fault.random.nextInt(6);
       var made =
           Time.retry(

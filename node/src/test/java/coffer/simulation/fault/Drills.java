@@ -93,7 +93,8 @@ final class Drills {
     Time.sleep(SHORT_PAUSE);
     process.resume();
     Time.sleep(SHORT_PAUSE);
-Violation.unlessEmpty("a short pause causes no election", Objections.toElection(before, log.leadership()));
+    Violation.unlessEmpty(
+        "a short pause causes no election", Objections.toElection(before, log.leadership()));
   }
 
   /** Restarts other nodes one by one during uploads, of which one is slow and the others idle. */
@@ -172,8 +173,7 @@ Violation.unlessEmpty("a short pause causes no election", Objections.toElection(
     Time.require(
         "out-after ends under frequent elections",
         TIMER_SLACK.plusSeconds(cluster.setup().outAfterSeconds()),
-        () ->
-Objections.toMissingVerdict(cluster.any().status(), absent.id()));
+        () -> Objections.toMissingVerdict(cluster.any().status(), absent.id()));
     absent.start();
   }
 

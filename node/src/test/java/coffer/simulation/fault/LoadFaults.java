@@ -1,12 +1,16 @@
 package coffer.simulation.fault;
 
 import coffer.simulation.limit.Limit;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 
 /** Clients that ask too much of a cluster, or hold on to it. */
 final class LoadFaults {
   private static final int BURST = 8;
+
+  /** The longest hold of a read in a seed, and the two reviews that end and release it. */
+  private static final Duration HOLD_MAX = Duration.ofMinutes(2);
 
   private LoadFaults() {}
 
@@ -36,6 +40,7 @@ final class LoadFaults {
   static void abandonDownloads(Injection fault) {
     var gateway = fault.victim();
     if (gateway.serves() && fault.clients.abandonDownloads(gateway)) {
+      fault.cluster.noteHold(HOLD_MAX);
       fault.begin(gateway);
     }
   }

@@ -105,8 +105,11 @@ final class LostQuorum implements Operator {
   private static void requireFenced(Injection fault, SimulatedNode lost) {
     lost.start();
     // The wait ends as soon as the node serves or refuses to.
-    Time.poll(FENCED_WITHIN, () -> lost.serves() ? List.of() : Objections.toFence(false, lost.lastRefusal()));
-Violation.unlessEmpty("a lost node is fenced", Objections.toFence(lost.serves(), lost.lastRefusal()));
+    Time.poll(
+        FENCED_WITHIN,
+        () -> lost.serves() ? List.of() : Objections.toFence(false, lost.lastRefusal()));
+    Violation.unlessEmpty(
+        "a lost node is fenced", Objections.toFence(lost.serves(), lost.lastRefusal()));
     fault.hold(lost);
     lost.kill();
   }

@@ -92,7 +92,8 @@ record HookCalls(Site site, MethodModel method) implements CodeTransform {
 
   static void unbox(CodeBuilder code, ClassDesc primitive) {
     code.checkcast(boxOf(primitive))
-        .invokevirtual(boxOf(primitive), primitive.displayName() + "Value", MethodTypeDesc.of(primitive));
+        .invokevirtual(
+            boxOf(primitive), primitive.displayName() + "Value", MethodTypeDesc.of(primitive));
   }
 
   private static ClassDesc boxOf(ClassDesc primitive) {

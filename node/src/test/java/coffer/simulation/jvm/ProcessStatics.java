@@ -34,7 +34,9 @@ public final class ProcessStatics {
 
   static boolean includes(FieldRefEntry field) {
     return isNodeCode(field.owner().asInternalName())
-        && (TYPES.matcher(field.type().stringValue()).matches() || FIELDS.contains(nameOf(field)) || PERIODS.contains(nameOf(field)));
+        && (TYPES.matcher(field.type().stringValue()).matches()
+            || FIELDS.contains(nameOf(field))
+            || PERIODS.contains(nameOf(field)));
   }
 
   static String nameOf(FieldRefEntry field) {

@@ -122,7 +122,11 @@ final class Rewriter {
     }
     for (var site : sites) {
       if (site.matches(method)) {
-        transform = transform.andThen(site.point() == Site.Point.BOUND ? new BoundCalls(site, method) : new HookCalls(site, method));
+        transform =
+            transform.andThen(
+                site.point() == Site.Point.BOUND
+                    ? new BoundCalls(site, method)
+                    : new HookCalls(site, method));
       }
     }
     builder.transformMethod(method, MethodTransform.transformingCode(transform));
@@ -133,7 +137,9 @@ final class Rewriter {
       case InvokeInstruction call when isRedirected(caller, call.method()) ->
           code.invokestatic(HOOKS, call.name().stringValue(), call.typeSymbol());
       case InvokeInstruction call when asksForLoad(call.method()) ->
-          code.pop().lconst_0().conversion(TypeKind.LONG, TypeKind.from(call.typeSymbol().returnType()));
+          code.pop()
+              .lconst_0()
+              .conversion(TypeKind.LONG, TypeKind.from(call.typeSymbol().returnType()));
       case InvokeDynamicInstruction lambda -> {
         var pool = code.constantPool();
         var bootstrap = lambda.invokedynamic().bootstrap();

@@ -137,7 +137,8 @@ public final class LimitPatches {
   }
 
   /** The client of the bucket with events makes its queue small. */
-  @After("coffer.store.StoreException#<init>(Lcoffer/store/Failure;Ljava/lang/String;Ljava/util/Map;")
+  @After(
+      "coffer.store.StoreException#<init>(Lcoffer/store/Failure;Ljava/lang/String;Ljava/util/Map;")
   static void watchEvents(Object refusal, Object failure, Object message, Map<?, ?> details) {
     noteIf(details.containsKey(Bound.FULL_TARGET), Limit.EVENT_BYTES);
   }

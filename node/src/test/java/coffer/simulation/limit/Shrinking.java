@@ -25,6 +25,7 @@ public record Shrinking(Map<Limit, Long> limits, Map<Period, Duration> periods) 
       periods.remove(Period.UNFINISHED_PIECE);
       limits.remove(Limit.TRANSFER_BYTES);
       limits.remove(Limit.STRIPE_BYTES);
+      limits.remove(Limit.LAGGING_BYTES);
     }
     return new Shrinking(limits, periods);
   }

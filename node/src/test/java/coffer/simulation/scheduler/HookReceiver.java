@@ -18,7 +18,8 @@ final class HookReceiver implements Hooks.Receiver {
   HookReceiver(Scheduler scheduler, List<Patch> patches) {
     this.scheduler = scheduler;
     // Rewritten code has interned keys, which a lookup then need not compare.
-    this.patches = patches.stream().collect(Collectors.groupingBy(patch -> patch.site().key().intern()));
+    this.patches =
+        patches.stream().collect(Collectors.groupingBy(patch -> patch.site().key().intern()));
   }
 
   @Override
