@@ -93,8 +93,6 @@
     <uplot.version>1.6.30</uplot.version>
     <!-- How many JVMs test side by side; the profile java-25 raises it. -->
     <forks>1</forks>
-    <!-- The same for the node's integration tests. CI raises it for the slow ones. -->
-    <side-by-side.forks>${forks}</side-by-side.forks>
     <!-- The tests that run, as tag expressions of JUnit. The profile slow runs the complement, so no test is left out of both. -->
     <unit.tags>!slow</unit.tags>
     <it.tags>!slow</it.tags>
@@ -699,7 +697,7 @@
         <slow.skip>false</slow.skip>
       </properties>
     </profile>
-    <!-- Tests what the last build made, without compiling or training again: for the second run of .ci/run. -->
+    <!-- Tests what the last build made, without compiling or training again: for the slow tests in .ci/run. -->
     <profile>
       <id>prebuilt</id>
       <properties>

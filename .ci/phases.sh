@@ -26,15 +26,21 @@ phase() {
   return "$status"
 }
 
-# start_phase NAME COMMAND...: runs a phase in the background. It has a process group of its own, so that end_phases can end all of it.
-start_phase() {
+# start_phases NAME COMMAND...: runs a command in the background that has phases of its own. It has its own process group, so that
+# end_phases can end all of it.
+start_phases() {
   set -m
-  phase "$@" < /dev/null > "$phases/$1.log" 2>&1 &
+  "${@:2}" < /dev/null > "$phases/$1.log" 2>&1 &
   started[$1]=$!
   set +m
 }
 
-# await_phase NAME: waits for a background phase, prints its output, and returns its status.
+# start_phase NAME COMMAND...: runs one phase in the background.
+start_phase() {
+  start_phases "$1" phase "$@"
+}
+
+# await_phase NAME: waits for what was started in the background, prints its output, and returns its status.
 await_phase() {
   local status=0
   wait "${started[$1]}" || status=$?

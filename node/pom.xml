@@ -307,8 +307,6 @@
           <argLine>${jvm.flags} ${test.flags} -Xms1500m -Xmx1500m -Djdk.net.hosts.file=${project.basedir}/src/test/resources/hosts</argLine>
           <systemPropertyVariables>
             <coffer.checkout>${project.basedir}/..</coffer.checkout>
-            <!-- Applies coffer.clients.CpuShares to every test class. -->
-            <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
             <!-- Short intervals for embedded nodes. -->
             <coffer.key-deadlines.ms>2000</coffer.key-deadlines.ms>
             <coffer.log-delivery.ms>300</coffer.log-delivery.ms>
@@ -329,7 +327,7 @@
             <configuration>
               <groups>${it.tags}</groups>
               <excludedGroups>alone</excludedGroups>
-              <forkCount>${side-by-side.forks}</forkCount>
+              <forkCount>${forks}</forkCount>
               <runOrder>reversealphabetical</runOrder>
             </configuration>
           </execution>

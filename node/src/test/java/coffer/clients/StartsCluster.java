@@ -8,10 +8,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * An integration test that starts a cluster. Beside it runs at most one test of a single server,
- * and never a second cluster: elections need most of two cores. It is a slow test.
+ * An integration test that starts a cluster. Beside it run at most two tests of single servers, and
+ * never a second cluster: elections need most of two cores. It is a slow test.
  */
-@ExtendWith(CpuShares.class)
+@ExtendWith(ClusterTurn.class)
+@Tag("cluster")
 @Tag("slow")
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
