@@ -65,6 +65,16 @@
           </annotationProcessorPaths>
         </configuration>
       </plugin>
+      <!-- The nodes of its tests are as short-lived as those of integration tests. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <environmentVariables>
+            <COFFER_JAVA_OPTS>${node.flags}</COFFER_JAVA_OPTS>
+          </environmentVariables>
+        </configuration>
+      </plugin>
       <!-- deploy/bin/bench builds only up to the phase compile, which leaves the node's jars and cache alone, and runs with these jars. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
