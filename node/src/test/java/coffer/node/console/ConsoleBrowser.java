@@ -37,6 +37,10 @@ final class ConsoleBrowser implements AutoCloseable {
   static final Path PICTURES = Path.of("target", "console");
 
   private static final double TIMEOUT_MILLIS = 30_000;
+
+  /** The rules of axe that depend on the colour scheme. The others run in light colours only. */
+  private static final List<String> COLOUR_RULES = List.of("color-contrast", "link-in-text-block");
+
   private static final String HIDE_NOTES =
       "hidden => document.querySelector('coffer-notes')?.toggleAttribute('hidden', hidden)";
 
@@ -231,10 +235,11 @@ final class ConsoleBrowser implements AutoCloseable {
               Objects.requireNonNull(
                   page.evaluate(
                       """
-                      async () => (await axe.run({resultTypes: ['violations']})).violations
+                      async runOnly => (await axe.run({resultTypes: ['violations'], ...runOnly && {runOnly}})).violations
                         .filter(({impact}) => impact === 'serious' || impact === 'critical')
                         .flatMap(({id, nodes}) => nodes.map(({html}) => `${id}: ${html.slice(0, 200)}`))
-                      """));
+                      """,
+                      colours == ColorScheme.DARK ? COLOUR_RULES : null));
       findings.forEach(finding -> found.add(colours + ": " + finding));
     }
     return found;
