@@ -26,6 +26,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -322,6 +323,7 @@ final class ClusterIT {
   }
 
   @Test
+  @EnabledIfSystemProperty(named = "coffer.long", matches = "true")
   void wipedNodeIsRestored() throws Exception {
     var bucket = DirectoryBuckets.create(client(0), "wiped-node");
     for (int turn = 0; turn < 12; turn++) {

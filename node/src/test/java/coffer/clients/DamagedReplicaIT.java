@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -130,6 +131,7 @@ final class DamagedReplicaIT {
   }
 
   @Test
+  @EnabledIfSystemProperty(named = "coffer.long", matches = "true")
   void damagedTablesOfStoppedNodeAreReplaced() throws Exception {
     var node = cluster.leader(1);
     cluster.stop(1, node);

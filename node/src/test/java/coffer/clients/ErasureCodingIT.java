@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.function.Executable;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -34,6 +35,7 @@ final class ErasureCodingIT {
   private static final byte[] ODD = Bytes.of(2, 7_654_321);
 
   @Test
+  @EnabledIfSystemProperty(named = "coffer.long", matches = "true")
   void objectsTakeLessRoomAndSurviveANode() throws Exception {
     try (var cluster = StartedCluster.withDrives(1, 3, 3);
         var s3 = cluster.s3(1, 1);

@@ -12,15 +12,17 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Of three replicas in processes of their own, one catches up over a throttled link while the
  * others take writes. It is killed after a third of the files, and its source after two thirds.
  *
- * <p>System properties {@code coffer.catchup.*}: {@code index-mib}, {@code link-kib} and {@code
- * writes-kib} a second, {@code kept-mib} for the kept log, and {@code streams} to send rows as
- * earlier releases do and kill nobody: the replica then starts over until the test fails.
+ * <p>It runs with {@code -Dcoffer.long}. System properties {@code coffer.catchup.*}: {@code
+ * index-mib}, {@code link-kib} and {@code writes-kib} a second, {@code kept-mib} for the kept log,
+ * and {@code streams} to send rows as earlier releases do and kill nobody: the replica then starts
+ * over until the test fails.
  */
 @StartsCluster
 @Timeout(1_800)
@@ -37,6 +39,7 @@ final class CatchUpIT {
   private List<ReplicaProcess> all = List.of();
 
   @Test
+  @EnabledIfSystemProperty(named = "coffer.long", matches = "true")
   void replicaCatchesUpThoughEitherSideIsKilled(@TempDir Path folder) throws Exception {
     PeerNode.authority(folder.resolve("tls"));
     try (link;
