@@ -60,6 +60,12 @@ public final class FakeCluster implements AutoCloseable {
   /** Nodes that do not know yet that the last entries are committed. */
   public final Set<Integer> behind = new HashSet<>();
 
+  /** A node that still believes that it leads, in the term before the current one; -1 for none. */
+  public int deposed = -1;
+
+  /** Runs at the start of each read barrier. */
+  public volatile Runnable beforeBarrier = () -> {};
+
   private int leader = -1;
   private long term;
   private long index;
@@ -174,6 +180,7 @@ public final class FakeCluster implements AutoCloseable {
 
     @Override
     public CompletionStage<Void> readBarrier() {
+      beforeBarrier.run();
       return propose(leadership().term(), new byte[0]).thenAccept(position -> {});
     }
 
@@ -197,7 +204,9 @@ public final class FakeCluster implements AutoCloseable {
     @Override
     public Leadership leadership() {
       synchronized (FakeCluster.this) {
-        return new Leadership(leader == number, term);
+        return deposed == number
+            ? new Leadership(true, term - 1)
+            : new Leadership(leader == number, term);
       }
     }
 

@@ -40,6 +40,10 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * on an entry that fails later. After an entry that was not acknowledged, an empty one must be
  * acknowledged first, since the other may still be in the log before it.
  *
+ * <p>A batch without changes, such as a failed condition or the deletion of a missing key, has no
+ * entry whose commit would prove that this replica still leads. Like a read, it is answered only
+ * after a majority has confirmed that.
+ *
  * <p>In a cluster, requests fail with {@link NotLeadingException} as soon as another replica may
  * lead, to be retried there. A standalone replica keeps them for a while.
  */
@@ -56,6 +60,8 @@ final class IndexGroupActor {
   record Arrived() implements Command {}
 
   private record Acknowledged(Batch batch, Optional<Throwable> failure) implements Command {}
+
+  private record Confirmed(Batch batch, long term, boolean succeeded) implements Command {}
 
   private record Recovered(boolean succeeded) implements Command {}
 
@@ -128,6 +134,7 @@ final class IndexGroupActor {
         // The queue is checked after every command.
       }
       case Acknowledged(var batch, var failure) -> onAcknowledged(batch, failure);
+      case Confirmed(var batch, var term, var succeeded) -> onConfirmed(batch, term, succeeded);
       case Recovered(var succeeded) -> onRecovered(succeeded);
       case Recover() -> tryToRecover();
       case Prune() -> prune();
@@ -176,13 +183,33 @@ final class IndexGroupActor {
       if (batch.outcomes().stream().anyMatch(this::dependsOnDamage)) {
         batch.outcomes().forEach(outcome -> refuse(outcome.answer()));
       } else if (batch.changes().isEmpty()) {
-        batch.outcomes().forEach(this::answer);
+        confirm(batch, leadership.term());
       } else {
         inFlight = Optional.of(batch);
         context.pipeToSelf(
             log.propose(leadership.term(), rows.entry(batch.changes())),
             (position, failure) -> new Acknowledged(batch, Optional.ofNullable(failure)));
       }
+    }
+  }
+
+  private void confirm(Batch batch, long term) {
+    if (parts.alone()) {
+      batch.outcomes().forEach(this::answer);
+    } else {
+      inFlight = Optional.of(batch);
+      context.pipeToSelf(
+          log.readBarrier(), (_, failure) -> new Confirmed(batch, term, failure == null));
+    }
+  }
+
+  /** A confirmation in a later term is no proof, since another replica may have led in between. */
+  private void onConfirmed(Batch batch, long term, boolean succeeded) {
+    inFlight = Optional.empty();
+    if (succeeded && log.leadership().term() == term) {
+      batch.outcomes().forEach(this::answer);
+    } else {
+      batch.outcomes().forEach(outcome -> refuse(outcome.answer()));
     }
   }
 

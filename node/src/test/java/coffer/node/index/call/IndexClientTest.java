@@ -112,6 +112,40 @@ final class IndexClientTest {
   }
 
   @Test
+  void deposedLeaderAnswersNoWriteFromItsOldRows() {
+    call(0, new IndexCall.CreateBucket(BUCKET));
+    cluster.lead(1);
+    cluster.behind.add(0);
+    cluster.deposed = 0;
+    call(1, append(0));
+
+    // By the old rows, the first has nothing to delete, and the second has a wrong offset.
+    for (var write : List.of(delete("log"), append(1))) {
+      assertNotLeading(cluster.nodes.getFirst().group.carryOut(write, Optional.empty()));
+    }
+    assertEquals(1, size());
+  }
+
+  @Test
+  void writeWithoutChangesIsNotConfirmedByALaterTerm() {
+    call(0, new IndexCall.CreateBucket(BUCKET));
+    var leader = cluster.nodes.getFirst().group;
+    get(leader.carryOut(delete("absent"), Optional.empty()));
+
+    cluster.beforeBarrier = () -> cluster.lead(0);
+    assertNotLeading(leader.carryOut(delete("absent"), Optional.empty()));
+  }
+
+  private static IndexCall delete(String key) {
+    return new IndexCall.Delete(BUCKET, key, WriteCondition.NONE, Optional.empty());
+  }
+
+  private static void assertNotLeading(CompletionStage<IndexReply> answer) {
+    var thrown = assertThrows(CompletionException.class, () -> get(answer));
+    assertInstanceOf(NotLeadingException.class, thrown.getCause());
+  }
+
+  @Test
   void leaderRefusesBlobsThatLackTheirRedundancy() {
     call(0, new IndexCall.CreateBucket(BUCKET));
     cluster.nodes.getFirst().group.requireOfNewBlobs(blob -> !blob.holders().contains("removed"));
