@@ -36,6 +36,7 @@ final class ShortRunIT {
   private static final Path FOLDER = Path.of("target", "short-run").toAbsolutePath();
 
   @Test
+  @EnabledIfSystemProperty(named = "coffer.long", matches = "true")
   void zoneWithEventsSurvivesFaultsOfANode() throws Exception {
     var folder = FOLDER.resolve("zone");
     var kinds = List.of("pause", "isolate", "snapshot", "restart");
@@ -48,7 +49,7 @@ final class ShortRunIT {
         "the second site must serve between two kills, or nothing is replicated under faults");
   }
 
-  /** First, beside {@link SoakIT} in the other JVM: the zone needs both cores. */
+  /** First, beside {@link SoakIT} in the other JVM: the zones of the long form need both cores. */
   @Test
   @Order(1)
   void nodeSurvivesADriveThatIsGoneAndAKill() throws Exception {
