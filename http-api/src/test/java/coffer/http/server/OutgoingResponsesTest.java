@@ -170,6 +170,18 @@ final class OutgoingResponsesTest {
   @ValueSource(
       strings = {"Content-Length: 100000\r\n\r\nx", "Transfer-Encoding: chunked\r\n\r\n1\r\nx\r\n"})
   void stalledUploadGetsRequestTimeout(String begun) throws Exception {
+    // A server that does not ask for the body within the idle time resets the connection. On a busy
+    // machine, loading the classes for a first upload can take longer than the short time below.
+    var whole = "Connection: close\r\nContent-Length: 100000\r\n\r\n" + "x".repeat(100_000);
+    var accepted = upload(whole, Duration.ofMinutes(2));
+    assertTrue(accepted.startsWith("HTTP/1.1 200"), accepted);
+
+    var refused = upload(begun, Duration.ofSeconds(2));
+    assertTrue(refused.contains("<Code>RequestTimeout</Code>"), refused);
+  }
+
+  /** Sends the last headers and the body to a server of its own, and returns its whole answer. */
+  private static String upload(String rest, Duration idleTime) throws Exception {
     var http = LimitedHttp.of(SYSTEM);
     var exchange =
         new Exchange(
@@ -181,15 +193,14 @@ final class OutgoingResponsesTest {
     var layers =
         new ConnectionLayers(
             http, Optional.empty(), (ServerSettings) WireSettings.of(SYSTEM), exchange::handle);
-    var limits = new Acceptor.Limits(1, 1, 1, Duration.ofSeconds(7), Duration.ofSeconds(2));
+    var limits = new Acceptor.Limits(1, 1, 1, Duration.ofSeconds(7), idleTime);
     try (var turns = Executors.newSingleThreadExecutor();
         var selector = SocketSelector.start(turns)) {
       var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
       try (var client =
           new RawClient(
               Acceptor.bind(selector, address, limits, SYSTEM.getDispatcher(), layers).port())) {
-        var answer = client.send("PUT /b/k HTTP/1.1\r\nHost: 127.0.0.1\r\n" + begun).readAll();
-        assertTrue(answer.contains("<Code>RequestTimeout</Code>"), answer);
+        return client.send("PUT /b/k HTTP/1.1\r\nHost: 127.0.0.1\r\n" + rest).readAll();
       }
     }
   }
