@@ -139,8 +139,12 @@ public final class Journal implements AutoCloseable {
     if (!hasEnd && file.end() < acknowledged && mark != Long.MAX_VALUE) {
       LOG.error(
           "{} is damaged from byte {} on; any chunks there are lost", file.path(), file.end());
-    } else if (!hasEnd && !file.hadReadError() && mode == OpenMode.WRITE) {
-      file.appendEnd(buffer);
+    } else if (!hasEnd && !file.hadReadError()) {
+      switch (mode) {
+        case WRITE -> file.appendEnd(buffer);
+        case RECOVER -> file.appendEndIfPossible(buffer);
+        case READ -> {}
+      }
     }
     if (mode == OpenMode.WRITE) {
       // Records that were replayed must also survive the next power cut.

@@ -138,6 +138,19 @@ final class JournalFile implements AutoCloseable {
     end = Math.addExact(end, PREFIX_BYTES);
   }
 
+  /**
+   * Appends the end mark to a file that is open for reading. Without it, the file looks truncated
+   * once a later one has a record. A recovery must not depend on this write, so it never fails.
+   */
+  void appendEndIfPossible(ByteBuffer buffer) {
+    try (var writable = reopen(path.resolveSibling(""), number, true)) {
+      writable.end = end;
+      writable.appendEnd(buffer);
+    } catch (IOException failed) {
+      LOG.debug("cannot mark the end of {}: {}", path, Reason.of(failed));
+    }
+  }
+
   private void write(ByteBuffer buffer, byte kind, byte[] head, byte[] body, int length)
       throws IOException {
     buffer.clear();

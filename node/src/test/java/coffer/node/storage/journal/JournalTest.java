@@ -34,11 +34,15 @@ final class JournalTest {
   private final AtomicInteger full = new AtomicInteger();
 
   private Journal open() throws IOException {
+    return open(OpenMode.WRITE);
+  }
+
+  private Journal open(OpenMode mode) throws IOException {
     replayed.clear();
     return Journal.open(
         folder,
         LIMITS,
-        OpenMode.WRITE,
+        mode,
         0,
         (place, head) -> replayed.add(head.getInt()),
         full::incrementAndGet);
@@ -88,6 +92,26 @@ final class JournalTest {
       assertArrayEquals(expected(29), journal.readChecked(last));
       assertEquals(4, journal.full().size());
     }
+  }
+
+  /** A file without its end mark is reported as damaged once the watermark has passed it. */
+  @Test
+  void recoveriesThatDoNotFinishLeaveNoFileWithoutItsEnd() throws IOException {
+    try (var journal = open()) {
+      journal.flush(append(journal, 0));
+    }
+    open(OpenMode.RECOVER).close();
+    try (var journal = open(OpenMode.RECOVER)) {
+      journal.flush(append(journal, 1));
+      assertEquals(2, journal.full().size());
+      for (long number : journal.full()) {
+        try (var file = JournalFile.reopen(folder, number, false)) {
+          assertTrue(file.visit(LIMITS.bodyBytesMax(), 0, (_, _) -> {}), "file " + number);
+        }
+      }
+    }
+    open().close();
+    assertEquals(List.of(0, 1), replayed);
   }
 
   @Test
