@@ -433,7 +433,10 @@ final class ClientServices {
     var access = new LifecycleAccess(settings.clients().strictness(), clock);
     BooleanSupplier held =
         () -> base.hold().inForce() || base.index().diverged() || base.index().isReadOnly();
-    base.blobs().checkDiscards(GroupBlobLists.of(base.index()), base.workers());
+    // A read-only store stops its housekeeping, but must still delete the blobs of refused writes.
+    var discarding = base.workers().group();
+    base.blobs().checkDiscards(GroupBlobLists.of(base.index()), discarding);
+    stopWith.accept("discarding failed writes", discarding);
     var collectGarbage =
         Housekeeping.start(
             housekeeping,
