@@ -92,17 +92,15 @@ final class GatewayTest {
   @Test
   void requestsSpreadOverTheZonesThatAnswer() throws Exception {
     for (int i = 0; i < 10; i++) {
-      send(request(gateway.endpoint(), "/b/k"));
+      zoneThatServes("/b/k");
     }
     assertEquals(5, one.requests());
-    send(request(gateway.endpoint(), "/d--zone2-az1--x-s3/k"));
-    send(request(gateway.endpoint(), "/d--zone2-az1--x-s3/k"));
+    assertEquals("zone2-az1", zoneThatServes("/d--zone2-az1--x-s3/k"));
+    assertEquals("zone2-az1", zoneThatServes("/d--zone2-az1--x-s3/k"));
     assertEquals(7, two.requests());
     two.close();
     for (int i = 0; i < 4; i++) {
-      records.clear();
-      send(request(gateway.endpoint(), "/b/k"));
-      assertEquals("zone1-az1", record().zone());
+      assertEquals("zone1-az1", zoneThatServes("/b/k"));
     }
   }
 
@@ -347,6 +345,12 @@ final class GatewayTest {
 
   private HttpResponse<byte[]> send(HttpRequest.Builder request) throws Exception {
     return client.send(request.build(), BodyHandlers.ofByteArray());
+  }
+
+  /** Waits for the request's record, which the gateway may deliver after the answer. */
+  private String zoneThatServes(String path) throws Exception {
+    send(request(gateway.endpoint(), path));
+    return record().zone();
   }
 
   private RequestRecord record() throws InterruptedException {
