@@ -36,8 +36,11 @@ final class UnsentLimit {
   private UnsentLimit() {}
 
   /**
-   * Sets the limit for the sockets of this process that have a local port. It blocks, and does
+   * Sets the limit for the socket of this process that listens on a port. It blocks, and does
    * nothing on other systems than Linux.
+   *
+   * <p>Open connections are left alone. One that already holds more than the limit would refuse
+   * writes for so long that its client would seem idle.
    *
    * @return whether a socket has accepted the option
    */
@@ -47,8 +50,9 @@ final class UnsentLimit {
       return false;
     }
     try (var arena = Arena.ofConfined()) {
-      var getsockname =
-          link("getsockname", FunctionDescriptor.of(JAVA_INT, JAVA_INT, ADDRESS, ADDRESS));
+      var asksForAddress = FunctionDescriptor.of(JAVA_INT, JAVA_INT, ADDRESS, ADDRESS);
+      var getsockname = link("getsockname", asksForAddress);
+      var getpeername = link("getpeername", asksForAddress);
       var setsockopt =
           link(
               "setsockopt",
@@ -60,7 +64,8 @@ final class UnsentLimit {
         int descriptor = Integer.parseInt(name);
         MemorySegment length = arena.allocateFrom(JAVA_INT, ADDRESS_BYTES);
         if ((int) getsockname.invokeExact(descriptor, address, length) == 0
-            && hasPort(address, port)) {
+            && hasPort(address, port)
+            && (int) getpeername.invokeExact(descriptor, address, length) != 0) {
           applied |=
               (int)
                       setsockopt.invokeExact(

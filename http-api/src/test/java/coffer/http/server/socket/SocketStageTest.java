@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.time.Duration;
@@ -181,16 +182,30 @@ final class SocketStageTest {
   void clientThatReadsSlowlyIsNotIdleButOneThatStopsIs() throws Exception {
     idleTime = Duration.ofSeconds(2);
     acceptor = bind(0);
+    assertTrue(UnsentLimit.applyTo(acceptor.port()));
     try (var client = connectWithSmallBuffer()) {
       var ended = serve(Source.single(ByteString.fromArrayUnsafe(new byte[MUCH])), Sink.ignore());
+      // At this rate the selector reports no room within the idle time.
       for (int read = 0; read < 30; read++) {
-        client.getInputStream().skipNBytes(20_000);
+        client.getInputStream().skipNBytes(8000);
         Thread.sleep(100);
       }
       assertFalse(ended.toCompletableFuture().isDone());
       var failed = assertThrows(ExecutionException.class, () -> get(ended));
       assertEquals("no byte has moved for 2 s", failed.getCause().getMessage());
     }
+  }
+
+  @Test
+  void unsentLimitSparesOpenConnections() throws Exception {
+    Socket open;
+    try (var listener = new ServerSocket(0, 1, LOOPBACK)) {
+      clients.add(new Socket(LOOPBACK, listener.getLocalPort()));
+      open = listener.accept();
+      clients.add(open);
+      assertTrue(UnsentLimit.applyTo(open.getLocalPort()));
+    }
+    assertFalse(UnsentLimit.applyTo(open.getLocalPort()));
   }
 
   private Socket connectWithSmallBuffer() throws IOException {
