@@ -306,7 +306,7 @@ final class TlsIT {
       socket.setSoTimeout(10_000);
       socket
           .getOutputStream()
-          .write("GET /-/live HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+          .write("GET /-/status HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
       var answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
       assertTrue(!answer.contains("HTTP/1.1 2"), answer);
     } catch (IOException cut) {
