@@ -79,7 +79,7 @@ final class ClusterCalls {
     calls = new DispatchedPeerCalls(settings.calls(), answers);
     var region = Objects.requireNonNull(rows.get(BucketGroups.REGION));
     members = new ReplicatedMembers(settings.self(), region, settings.addresses());
-    view = new ReplicatedView(members, region);
+    view = new ReplicatedView(members, members::chosen, region);
     members.onChange(_ -> view.refresh());
     transfers =
         new Transfers(

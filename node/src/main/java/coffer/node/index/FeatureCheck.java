@@ -83,6 +83,9 @@ public final class FeatureCheck implements PeerHandler {
   /** Zones that are being removed, in which an earlier leader would still create buckets. */
   public static final String ZONE_REMOVAL = "zone-removal";
 
+  /** A group on chosen nodes, whose blobs an earlier release would take for orphans. */
+  public static final String INDEX_NODES = "index-nodes";
+
   /**
    * Groups with five voters, which a leader of release 0.3.0 would reduce to three. It has no
    * level: the nodes of a group are asked.
@@ -98,6 +101,7 @@ public final class FeatureCheck implements PeerHandler {
           Map.entry(ACCESS_POINTS, FeatureLevel.DOCUMENTS),
           Map.entry(BLOB_FILES, FeatureLevel.DOCUMENTS),
           Map.entry(ZONE_REMOVAL, FeatureLevel.REVOCATION),
+          Map.entry(INDEX_NODES, FeatureLevel.INDEX_NODES),
           Map.entry(QUOTAS, FeatureLevel.PARTITIONS),
           Map.entry(ACCOUNTS, FeatureLevel.PARTITIONS),
           Map.entry(IMPORTED_KEYS, FeatureLevel.PARTITIONS),
@@ -158,7 +162,7 @@ public final class FeatureCheck implements PeerHandler {
       String feature, ClusterLevel level, List<Member> others, PeerCalls calls, Duration patience) {
     var needed = Objects.requireNonNull(KNOWN.get(feature), feature);
     if (level.reached(needed)) {
-      return feature.equals(EVENTS)
+      return feature.equals(EVENTS) || feature.equals(INDEX_NODES)
           ? requireOfThoseThatAnswer(others, calls, feature)
           : CompletableFuture.completedStage(null);
     }
@@ -174,8 +178,8 @@ public final class FeatureCheck implements PeerHandler {
   }
 
   /**
-   * Development builds had the level before they had events, and would lose them without a word. A
-   * node that is down stands in nobody's way, as the level promises.
+   * Development builds had the level before they had events or index nodes, and would lose data
+   * without a word. A node that is down stands in nobody's way, as the level promises.
    */
   private static CompletionStage<Void> requireOfThoseThatAnswer(
       List<Member> others, PeerCalls calls, String feature) {

@@ -6,6 +6,7 @@ import coffer.node.index.database.IndexRows;
 import coffer.node.index.decision.GarbageDecisions;
 import coffer.node.index.layout.ReplicatedView;
 import coffer.node.index.outbox.ReplicatedOutboxes;
+import coffer.node.index.row.ChosenGroupsCodec;
 import coffer.node.index.row.LayoutCodec;
 import coffer.node.index.row.RowKeys;
 import coffer.node.peer.Member;
@@ -37,8 +38,8 @@ public final class IndexEvents {
   }
 
   /**
-   * Registers a listener for changes of KMS keys, members or layouts, which a node needs on disk to
-   * start in a zone that is cut off.
+   * Registers a listener for changes of KMS keys, members, groups or layouts, which a node needs on
+   * disk to start in a zone that is cut off.
    */
   public void onKeysOrMembers(Runnable listener) {
     var first = RowKeys.kind(RowKeys.KEY_RING);
@@ -47,6 +48,7 @@ public final class IndexEvents {
         .onApply(
             changes -> {
               if (!changes.rows().subMap(first, end).isEmpty()
+                  || changes.rows().containsKey(ChosenGroupsCodec.key())
                   || !LayoutCodec.changed(changes).isEmpty()) {
                 listener.run();
               }

@@ -28,6 +28,7 @@ import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerHandler;
 import coffer.node.peer.level.ClusterLevel;
+import coffer.node.peer.placement.ChosenGroups;
 import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.PlacedBlob;
 import coffer.node.runtime.rocksdb.BlobCollector;
@@ -354,6 +355,11 @@ public final class IndexNode implements AutoCloseable {
     return cluster.map(others -> others.members().groups()).orElseGet(() -> view.map().directory());
   }
 
+  /** The groups on chosen nodes, also those that are not ready yet. Never blocks. */
+  public ChosenGroups chosenGroups() {
+    return cluster.map(others -> others.members().chosen()).orElse(ChosenGroups.NONE);
+  }
+
   /** The members and the places of blobs; a standalone node is its only member. */
   public ReplicatedView view() {
     return view;
@@ -411,7 +417,7 @@ public final class IndexNode implements AutoCloseable {
             Thread::startVirtualThread);
   }
 
-  /** This node's replicas: the region's, then its zone's. */
+  /** This node's replicas: the region's, on an index node that of the objects, then its zone's. */
   public List<Replica> replicas() {
     return rows.entrySet().stream()
         .map(of -> new Replica(of.getKey(), logs.replicatedLog(of.getKey()), of.getValue()))

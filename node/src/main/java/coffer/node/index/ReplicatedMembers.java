@@ -1,8 +1,10 @@
 package coffer.node.index;
 
 import coffer.node.index.database.IndexRows;
+import coffer.node.index.decision.GroupDecisions;
 import coffer.node.index.decision.LevelDecisions;
 import coffer.node.index.decision.MemberDecisions;
+import coffer.node.index.row.ChosenGroupsCodec;
 import coffer.node.index.row.LevelCodec;
 import coffer.node.index.row.MemberCodec;
 import coffer.node.index.row.RowChanges;
@@ -14,6 +16,7 @@ import coffer.node.peer.Roster;
 import coffer.node.peer.level.ClusterLevel;
 import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.level.Levels;
+import coffer.node.peer.placement.ChosenGroups;
 import coffer.node.peer.placement.GroupDirectory;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,8 +28,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
 /**
- * The cluster's members and its feature level, from this node's replica of the region's rows, kept
- * in memory. Includes this node even before its row has been replicated.
+ * The cluster's members, groups and feature level, from this node's replica of the region's rows,
+ * kept in memory. Includes this node even before its row has been replicated.
  */
 final class ReplicatedMembers implements Members {
   private volatile Member configured;
@@ -39,6 +42,7 @@ final class ReplicatedMembers implements Members {
   private volatile NavigableMap<String, Member> located = new TreeMap<>();
 
   private volatile GroupDirectory groups = GroupDirectory.of(List.of());
+  private volatile ChosenGroups chosen = ChosenGroups.NONE;
 
   private final ClusterLevel level = new ClusterLevel();
   private Levels levels = Levels.NONE;
@@ -63,6 +67,7 @@ final class ReplicatedMembers implements Members {
     var loaded = new TreeMap<String, Member>();
     stored.read(MemberDecisions::all).forEach(member -> loaded.put(member.nodeId(), member));
     levels = stored.read(LevelDecisions::stored);
+    chosen = stored.read(GroupDecisions::stored);
     publishRoster(loaded.keySet());
     become(loaded);
   }
@@ -74,7 +79,11 @@ final class ReplicatedMembers implements Members {
     if (ofLevels != null) {
       levels = ofLevels.map(LevelCodec::decode).orElse(Levels.NONE);
     }
-    if (ours.isEmpty()) {
+    var ofGroups = changes.rows().get(ChosenGroupsCodec.key());
+    if (ofGroups != null) {
+      chosen = ofGroups.map(ChosenGroupsCodec::decode).orElse(ChosenGroups.NONE);
+    }
+    if (ours.isEmpty() && ofGroups == null) {
       if (ofLevels != null) {
         publishRoster(rows.keySet());
         level.become(levels.among(rows.keySet()));
@@ -118,7 +127,7 @@ final class ReplicatedMembers implements Members {
     dialled.replaceAll((_, row) -> addresses.locate(row));
     located = dialled;
     // Before the rows, so that whoever finds them complete sees all groups.
-    groups = GroupDirectory.of(all());
+    groups = GroupDirectory.of(all(), chosen);
     rows = next;
     if (complete()) {
       addresses.list(next.values());
@@ -131,11 +140,17 @@ final class ReplicatedMembers implements Members {
     return groups;
   }
 
+  ChosenGroups chosen() {
+    return chosen;
+  }
+
   ClusterLevel level() {
     return level;
   }
 
-  /** Registers a listener for the members after each change; it must not block. */
+  /**
+   * Registers a listener for each change of the members or the chosen groups; it must not block.
+   */
   void onChange(Consumer<List<Member>> listener) {
     listeners.add(listener);
   }

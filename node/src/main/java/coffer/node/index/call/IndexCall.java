@@ -235,6 +235,13 @@ public sealed interface IndexCall {
   /** The row of a scope's layout; an empty one deletes. */
   record LayoutWrite(String scope, Optional<byte[]> row) {}
 
+  /**
+   * Replaces the list of the groups on chosen nodes, unless it has changed meanwhile.
+   *
+   * @param row with the revision after the stored one
+   */
+  record StoreGroups(byte[] row) implements Write {}
+
   /** Marks the node as leaving: nothing new is placed on it. */
   record Leave(String nodeId) implements Write {}
 

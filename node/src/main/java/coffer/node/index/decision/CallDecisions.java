@@ -105,6 +105,8 @@ public final class CallDecisions {
       case IndexCall.NoteLevels(var sightings) -> done(LevelDecisions.note(view, sightings));
       case IndexCall.StoreLayouts call ->
           LayoutDecisions.store(view, call).map(IndexReply.Flag::new);
+      case IndexCall.StoreGroups(var row) ->
+          GroupDecisions.store(view, row).map(IndexReply.Flag::new);
       case IndexCall.Leave(var nodeId) ->
           MemberDecisions.leave(view, nodeId).map(IndexReply.Flag::new);
       case IndexCall.CloseZone(var closed) ->

@@ -78,6 +78,10 @@ public final class MemberDecisions {
     if (own.isEmpty() || !own.get().equals(row)) {
       changes.put(RowKeys.member(row.nodeId()), MemberCodec.encode(row));
     }
+    var after = new ArrayList<>(without(present, row));
+    replaced.ifPresent(after::remove);
+    after.add(row);
+    GroupDecisions.follow(view, changes, after, replaced.map(Member::nodeId), row.nodeId());
     var founderKey = RowKeys.founder(member.zone());
     var founder =
         changes.rows().containsKey(founderKey) ? "" : founder(view, member.zone()).orElse("");
@@ -146,6 +150,7 @@ public final class MemberDecisions {
     if (present.isEmpty() || present.get().state() == State.LEAVING) {
       return Decision.unchanged(present.isPresent());
     }
+    GroupDecisions.requireDispensable(view, nodeId);
     var row = MemberCodec.encode(withState(present.get(), State.LEAVING));
     return new Decision<>(new RowChanges().put(RowKeys.member(nodeId), row), true);
   }
@@ -171,7 +176,9 @@ public final class MemberDecisions {
       return Decision.unchanged(false);
     }
     var changes = new RowChanges().delete(RowKeys.member(nodeId));
-    dropFoundership(view, changes, present.get(), without(all(view), present.get()));
+    var others = without(all(view), present.get());
+    dropFoundership(view, changes, present.get(), others);
+    GroupDecisions.follow(view, changes, others);
     return new Decision<>(changes, true);
   }
 }

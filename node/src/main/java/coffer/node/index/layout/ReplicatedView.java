@@ -12,8 +12,10 @@ import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
+import coffer.node.peer.placement.ChosenGroups;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.ClusterView;
+import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.Scope;
 import java.util.Comparator;
 import java.util.List;
@@ -22,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,25 +38,29 @@ public final class ReplicatedView implements ClusterView {
   private static final int LAYOUTS_IN_A_CALL = 4;
 
   private final Members members;
+  private final Supplier<ChosenGroups> chosen;
   private final IndexRows region;
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private volatile StoredLayouts stored;
   private volatile ClusterMap map;
   private volatile @Nullable IndexCalls calls;
 
-  /** Loads the rows and follows their changes; those of the members need {@link #refresh}. */
-  public ReplicatedView(Members members, IndexRows region) {
+  /**
+   * Loads the rows and follows their changes; those of members and groups need {@link #refresh}.
+   */
+  public ReplicatedView(Members members, Supplier<ChosenGroups> chosen, IndexRows region) {
+    this.chosen = chosen;
     this.members = members;
     this.region = region;
     stored = region.read(LayoutDecisions::stored);
-    map = stored.map(members.all());
+    map = currentMap();
     region.onApply(this::applied);
     region.onReload(this::reload);
   }
 
   /** The view of a standalone node. */
   public static ReplicatedView alone(String nodeId, String zone, IndexRows region) {
-    return new ReplicatedView(SoleMember.of(nodeId, zone), region);
+    return new ReplicatedView(SoleMember.of(nodeId, zone), () -> ChosenGroups.NONE, region);
   }
 
   /** Sets the way to the region's leader, which exists only once the logs are open. */
@@ -81,13 +88,18 @@ public final class ReplicatedView implements ClusterView {
     refresh();
   }
 
-  /** Follows a change of the members. */
+  /** Follows a change of the members or of the chosen groups. */
   public synchronized void refresh() {
-    var next = stored.map(members.all());
+    var next = currentMap();
     if (!next.equals(map)) {
       map = next;
       listeners.forEach(Runnable::run);
     }
+  }
+
+  private ClusterMap currentMap() {
+    var all = members.all();
+    return stored.map(all, GroupDirectory.of(all, chosen.get()));
   }
 
   /** Registers a listener for each new map; it must not block. */

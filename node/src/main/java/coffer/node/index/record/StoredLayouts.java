@@ -2,6 +2,7 @@ package coffer.node.index.record;
 
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.ClusterMap;
+import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.Layout;
 import coffer.node.peer.placement.Scope;
 import java.util.HashMap;
@@ -36,10 +37,15 @@ public record StoredLayouts(LayoutBasis basis, Map<Scope, ScopeLayout> scopes) {
 
   /** The map of a cluster with these members. */
   public ClusterMap map(List<Member> members) {
+    return map(members, GroupDirectory.of(members));
+  }
+
+  /** The same with groups that do not follow from the members. */
+  public ClusterMap map(List<Member> members, GroupDirectory directory) {
     var layouts = new HashMap<Scope, Layout>();
     scopes.forEach((scope, layout) -> layouts.put(scope, layout.current()));
     var out = new HashSet<>(basis.out());
     out.retainAll(members.stream().map(Member::nodeId).collect(Collectors.toSet()));
-    return new ClusterMap(members, out, layouts);
+    return new ClusterMap(members, out, layouts, directory);
   }
 }

@@ -28,6 +28,7 @@ import java.util.HexFormat;
  * 0c | zone                           node that founds the zone's group
  * 0c | / | scope                      layout; without a scope, what layouts are planned from
  * 0c | !closed                        in a zone's group: that it takes no new buckets
+ * 0c | !groups                        the groups on chosen nodes
  * 0d | u64 ms | 16 random bytes       calls that one entry carried out
  * 0e | bucket id | key, escaped | 00 00 | u64   older version or delete marker, the newest first
  * 0f | bucket id | key                which of these is the version null

@@ -21,8 +21,14 @@ public enum FeatureLevel {
   /** Release 0.4.0: batch jobs, ended sessions, the guards of replication, and packed shards. */
   JOBS,
 
-  /** Release 0.5.0: a replaced certificate authority, retired key material, and re-encryption. */
+  /**
+   * Release 0.5.0: a replaced certificate authority, retired key material, re-encryption, and index
+   * nodes.
+   */
   REVOCATION;
+
+  /** The level from which a group may be held by chosen nodes only. */
+  public static final FeatureLevel INDEX_NODES = REVOCATION;
 
   /** That of this release. */
   public static final FeatureLevel OWN = REVOCATION;

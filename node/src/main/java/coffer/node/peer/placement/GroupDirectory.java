@@ -14,14 +14,19 @@ import java.util.stream.Stream;
  * nodes hold their rows. Whoever needs an answer from all groups asks this directory for them. A
  * group that is missing among a node's replicas, or in the reports of others, is thus noticed.
  *
- * <p>So far it follows from the members: each scope has one group, which all its nodes hold.
+ * <p>Each scope has one group, which all its nodes hold. A {@link ChosenGroup} is listed from the
+ * moment at which it is ready, since it has no buckets and no blobs before.
  *
  * @param groups the region's first
  */
 public record GroupDirectory(List<Group> groups) {
+  /** The group on the index nodes, which has the general purpose buckets that are newer than it. */
+  public static final String OBJECTS = "objects";
+
   /**
    * @param scope the nodes among which the blobs of its rows are placed
-   * @param holders the ids of the nodes that have a replica, or are about to
+   * @param holders the ids of the nodes that have a replica, or are about to; of a chosen group,
+   *     only those whose replica has caught up
    */
   public record Group(String name, Scope scope, Set<String> holders) {
     public Group {
@@ -54,6 +59,20 @@ public record GroupDirectory(List<Group> groups) {
             .toList());
   }
 
+  /** The same with those of the chosen groups that are ready, after the region's. */
+  public static GroupDirectory of(Collection<Member> members, ChosenGroups chosen) {
+    var groups = new ArrayList<>(of(members).groups());
+    groups.addAll(
+        1,
+        chosen.groups().stream()
+            .filter(ChosenGroup::isReady)
+            .map(
+                group ->
+                    new Group(group.name(), group.scope(), group.in(ChosenGroup.Phase.HOLDING)))
+            .toList());
+    return new GroupDirectory(groups);
+  }
+
   /**
    * The groups of a backup or of a node's description, which have only names. Their holders are
    * unknown. A name that does not tell its scope is left out.
@@ -75,8 +94,14 @@ public record GroupDirectory(List<Group> groups) {
     return Optional.empty();
   }
 
-  /** Where the blobs of a group are placed; fails if it is not listed. */
+  /**
+   * Where the blobs of a group are placed. Fails if it is not listed, except for {@link #OBJECTS},
+   * whose replicas run before that.
+   */
   public Scope scopeOf(String name) {
+    if (name.equals(OBJECTS)) {
+      return new Scope.Region();
+    }
     return find(name)
         .orElseThrow(() -> new IllegalStateException("this store has no group " + name))
         .scope();

@@ -174,6 +174,7 @@ final class IndexCodecTest {
         new IndexCall.ListJobRows("open/", "open/1", 5),
         new IndexCall.Announce(MEMBER, Optional.of(3)),
         new IndexCall.NoteLevels(List.of(new Sighting("n1", 2, 3))),
+        new IndexCall.StoreGroups(new byte[] {1}),
         new IndexCall.StoreLayouts(
             Map.of("n1", Member.State.LEAVING),
             new byte[] {1},

@@ -124,6 +124,7 @@ final class WireNamesTest {
       SettleDrops(outbox, dropped)
       Sighting(nodeId, known, answered)
       Stay(nodeId)
+      StoreGroups(row)
       StoreLayouts(members, basis, layouts)
       Stored(versionId)
       StreamOwner(bucket, key, versionId, uploadId)

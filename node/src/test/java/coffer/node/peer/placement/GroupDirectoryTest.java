@@ -28,10 +28,10 @@ final class GroupDirectoryTest {
 
   @Test
   void nameThatDoesNotTellItsScopeIsNotGuessed() {
-    var directory = GroupDirectory.ofNames(List.of("region", "objects", "zone/b"));
+    var directory = GroupDirectory.ofNames(List.of("region", "shard-7", "zone/b"));
     assertEquals(List.of(REGION.scope(), B.scope()), directory.scopes());
     assertEquals(B.scope(), directory.scopeOf("zone/b"));
-    assertThrows(IllegalStateException.class, () -> directory.scopeOf("objects"));
+    assertThrows(IllegalStateException.class, () -> directory.scopeOf("shard-7"));
   }
 
   @Test
