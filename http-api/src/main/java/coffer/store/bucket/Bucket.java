@@ -12,8 +12,8 @@ import java.util.Optional;
  * @param region the region in which it was created
  * @param zone the zone of a directory bucket, for example {@code zone1-az1}; empty for general
  *     purpose buckets
- * @param locationType {@code AvailabilityZone} or {@code LocalZone} for directory buckets,
- *     otherwise empty
+ * @param locationType {@code AvailabilityZone} or {@code LocalZone} for directory buckets. For
+ *     others it is empty, or the store's own note of where it keeps the bucket
  * @param version starts at 1 and is incremented by each configuration change; used for optimistic
  *     locking
  */

@@ -49,7 +49,8 @@ public final class BucketActor {
   public record Find(ActorRef<Reply> replyTo) implements Command, CborSerializable {}
 
   /**
-   * Creates the bucket; answered by {@link Known} with the existing bucket of that name, if any.
+   * Creates the bucket; answered by {@link Known} with the result of {@link
+   * ObjectIndex#createBucket}.
    */
   public record Create(Bucket bucket, ActorRef<Reply> replyTo)
       implements Command, CborSerializable {}

@@ -133,7 +133,8 @@ public final class ShardedBuckets implements Buckets {
             bucket.name(),
             actors.ask(bucket.name(), self -> new BucketActor.Create(bucket, self), WRITE_TIMEOUT),
             () -> index.createBucket(bucket))
-        // The unresponsive actor may have created the bucket before it was bypassed.
+        // The index returns a new bucket to which it has given a group. An unresponsive actor may
+        // also have created the bucket before it was bypassed.
         .thenApply(there -> there.filter(other -> !other.id().equals(bucket.id())));
   }
 

@@ -3,10 +3,12 @@ package coffer.node.index;
 import coffer.node.index.call.IndexCalls;
 import coffer.node.index.group.IndexGroup;
 import coffer.node.index.quota.Quotas;
+import coffer.node.peer.placement.BucketHome;
 import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.Scope;
 import coffer.store.Failure;
 import coffer.store.StoreException;
+import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.BucketNames;
 import java.util.List;
@@ -16,7 +18,7 @@ import java.util.stream.Collectors;
 
 /**
  * The mapping of buckets to Raft groups: directory buckets belong to their zone's group, all others
- * to the region's.
+ * to the region's, unless they name another one.
  */
 final class BucketGroups {
   static final String REGION = "region";
@@ -41,7 +43,17 @@ final class BucketGroups {
     return ofZone(zone);
   }
 
-  /** The bucket's group; empty when its name contains a zone that the cluster does not have. */
+  /** The bucket's group; fails with NoSuchBucket when the cluster lacks the zone in its name. */
+  String of(Bucket bucket) {
+    return BucketHome.named(bucket).orElseGet(() -> ofScope(bucket));
+  }
+
+  /** As {@link #of(Bucket)}, whichever group the bucket names. */
+  String ofScope(Bucket bucket) {
+    return of(bucket.name()).orElseThrow(() -> new StoreException(Failure.NO_SUCH_BUCKET));
+  }
+
+  /** The group to ask first for a name; empty when it has a zone that the cluster does not have. */
   Optional<String> of(String bucket) {
     return switch (BucketNames.kindOf(bucket)) {
       case GENERAL_PURPOSE -> Optional.of(REGION);
@@ -65,7 +77,7 @@ final class BucketGroups {
     };
   }
 
-  /** The groups that hold buckets of the kind. */
+  /** The groups to ask first for buckets of the kind. The region may name a further one. */
   List<String> of(BucketKind kind) {
     return switch (kind) {
       case GENERAL_PURPOSE -> List.of(REGION);
@@ -84,7 +96,7 @@ final class BucketGroups {
         calls,
         own.entrySet().stream()
             .collect(Collectors.toMap(Map.Entry::getKey, group -> group.getValue().quotas())),
-        bucket -> of(bucket.name()).orElseThrow(() -> new StoreException(Failure.NO_SUCH_BUCKET)),
+        this::of,
         () -> of(BucketKind.DIRECTORY));
   }
 

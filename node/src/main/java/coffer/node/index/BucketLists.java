@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -32,9 +33,7 @@ final class BucketLists {
   static CompletionStage<List<Bucket>> of(
       IndexCalls calls, List<String> groups, IndexCall.ListBuckets call) {
     if (groups.size() == 1) {
-      return calls
-          .call(groups.getFirst(), call, IndexReply.Buckets.class)
-          .thenApply(IndexReply.Buckets::buckets);
+      return page(calls, groups.getFirst(), call);
     }
     return merged(groups.stream().map(group -> ofZone(calls, group, call)), call.limit());
   }
@@ -45,16 +44,36 @@ final class BucketLists {
     if (groups.size() == 1) {
       return of(calls, groups, call);
     }
-    return merged(
-        groups.stream()
-            .map(
-                group ->
-                    calls
-                        .call(group, call, IndexReply.Buckets.class)
-                        .thenApply(IndexReply.Buckets::buckets)
-                        .exceptionallyCompose(
-                            failure -> CompletableFuture.failedStage(naming(group, failure)))),
-        call.limit());
+    return merged(groups.stream().map(group -> named(calls, group, call)), call.limit());
+  }
+
+  /**
+   * One page of a group's buckets, and of the group that it refers to; fails unless both answer.
+   */
+  private static CompletionStage<List<Bucket>> page(
+      IndexCalls calls, String group, IndexCall.ListBuckets call) {
+    return calls
+        .call(group, call, IndexReply.class)
+        .thenCompose(
+            reply ->
+                reply instanceof IndexReply.SomeBuckets(var first, var next)
+                    ? named(calls, next, call).thenApply(rest -> joined(first, rest, call.limit()))
+                    : CompletableFuture.completedStage(((IndexReply.Buckets) reply).buckets()));
+  }
+
+  /** A name is in both pages if its bucket was deleted and created again between the two calls. */
+  private static List<Bucket> joined(List<Bucket> earlier, List<Bucket> later, int limit) {
+    var byName = new TreeMap<String, Bucket>();
+    earlier.forEach(bucket -> byName.put(bucket.name(), bucket));
+    later.forEach(bucket -> byName.put(bucket.name(), bucket));
+    return byName.values().stream().limit(limit).toList();
+  }
+
+  /** As {@link #page}, with the name of a group that does not answer. */
+  private static CompletionStage<List<Bucket>> named(
+      IndexCalls calls, String group, IndexCall.ListBuckets call) {
+    return page(calls, group, call)
+        .exceptionallyCompose(failure -> CompletableFuture.failedStage(naming(group, failure)));
   }
 
   private static Throwable naming(String group, Throwable failure) {
@@ -63,7 +82,8 @@ final class BucketLists {
         ? new StoreException(
             Failure.UNAVAILABLE,
             "The buckets cannot be listed, because %s does not answer."
-                .formatted(group.replace('/', ' ')))
+                .formatted(
+                    group.contains("/") ? group.replace('/', ' ') : "the index group " + group))
         : cause;
   }
 
@@ -74,8 +94,7 @@ final class BucketLists {
     return merged(
         Stream.of(BucketKind.values())
             .flatMap(kind -> groups.of(kind).stream())
-            .map(group -> calls.call(group, call, IndexReply.Buckets.class))
-            .map(reply -> reply.thenApply(IndexReply.Buckets::buckets)),
+            .map(group -> page(calls, group, call)),
         limit);
   }
 
@@ -101,8 +120,8 @@ final class BucketLists {
       for (var group : groups.of(kind)) {
         found =
             found.thenCombine(
-                calls.call(group, call, IndexReply.Buckets.class),
-                (earlier, page) -> earlier.or(() -> page.buckets().stream().findFirst()));
+                page(calls, group, call),
+                (earlier, page) -> earlier.or(() -> page.stream().findFirst()));
       }
     }
     return found;

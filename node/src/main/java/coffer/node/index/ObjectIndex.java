@@ -35,7 +35,7 @@ import java.util.concurrent.CompletionStage;
  * change in log order, and it is durable on a quorum before its stage completes; reads are
  * linearizable. Failures are {@link coffer.store.StoreException}s. Every method checks that the
  * bucket of that id still exists. Directory buckets live in their zone's group, general purpose
- * buckets in the region's.
+ * buckets in the region's or in the one that {@link coffer.node.peer.placement.BucketHome} names.
  */
 public interface ObjectIndex {
   /** As {@link Objects#by}. */
@@ -52,8 +52,9 @@ public interface ObjectIndex {
   CompletionStage<Void> requireSupport(Bucket changed);
 
   /**
-   * Creates the bucket; returns the existing bucket of that name, or empty when {@code bucket} was
-   * created.
+   * Creates the bucket in the group that takes new ones, whichever group it names. Returns empty if
+   * {@code bucket} was stored as it is, and otherwise the bucket of that name. If that has the same
+   * id, it is the new one with its group, and must be used in place of {@code bucket}.
    */
   CompletionStage<Optional<Bucket>> createBucket(Bucket bucket);
 
@@ -222,8 +223,8 @@ public interface ObjectIndex {
   CompletionStage<Uploads.Listing> listUploads(Uploads.ListQuery query);
 
   /**
-   * The groups that this node has a replica of, by name: {@code region}, and {@code zone/<zone>} of
-   * its own zone.
+   * The groups that this node has a replica of, by name: {@code region}, {@code objects} if it is
+   * one of its holders, and {@code zone/<zone>} of its own zone.
    */
   List<String> groups();
 

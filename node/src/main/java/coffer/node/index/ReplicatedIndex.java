@@ -16,6 +16,7 @@ import coffer.node.index.record.StreamOwner;
 import coffer.node.index.record.StreamPage;
 import coffer.node.index.record.UploadRecord;
 import coffer.node.index.row.ObjectVersion;
+import coffer.node.peer.placement.GroupDirectory;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.acl.Acl;
@@ -45,12 +46,14 @@ import java.util.function.Function;
 
 /**
  * The index over the cluster's Raft groups: directory buckets and their objects are in their zone's
- * group, general purpose buckets in the region's. Each method is one call to one group's leader.
+ * group, general purpose buckets in the region's or in that of objects. Each method that takes an
+ * existing bucket is one call to its group.
  */
 record ReplicatedIndex(
     IndexCalls calls,
     Map<String, IndexGroup> own,
     BucketGroups homes,
+    BucketLookups names,
     Function<String, CompletionStage<Void>> features,
     Quotas quotas,
     ExpiryListeners expiries)
@@ -66,12 +69,19 @@ record ReplicatedIndex(
       Map<String, IndexGroup> own,
       BucketGroups homes,
       Function<String, CompletionStage<Void>> features) {
-    this(calls, Map.copyOf(own), homes, features, homes.quotas(calls, own), new ExpiryListeners());
+    this(
+        calls,
+        Map.copyOf(own),
+        homes,
+        new BucketLookups(calls),
+        features,
+        homes.quotas(calls, own),
+        new ExpiryListeners());
   }
 
   @Override
   public ObjectIndex by(Origin origin) {
-    return new ReplicatedIndex(calls.by(origin), own, homes, features, quotas, expiries);
+    return new ReplicatedIndex(calls.by(origin), own, homes, names, features, quotas, expiries);
   }
 
   /**
@@ -80,11 +90,7 @@ record ReplicatedIndex(
   private <R extends IndexReply> CompletionStage<R> call(
       Bucket bucket, IndexCall call, Class<R> reply) {
     try {
-      return homes
-          .of(bucket.name())
-          .map(group -> calls.call(group, call, reply))
-          .orElseGet(
-              () -> CompletableFuture.failedFuture(new StoreException(Failure.NO_SUCH_BUCKET)));
+      return calls.call(homes.of(bucket), call, reply);
     } catch (StoreException refusal) {
       return CompletableFuture.failedFuture(refusal);
     }
@@ -104,11 +110,7 @@ record ReplicatedIndex(
     try {
       return homes
           .of(name)
-          .map(
-              group ->
-                  calls
-                      .call(group, new IndexCall.FindBucket(name), IndexReply.OneBucket.class)
-                      .thenApply(IndexReply.OneBucket::bucket))
+          .map(group -> names.find(group, name))
           .orElseGet(() -> CompletableFuture.completedStage(Optional.empty()));
     } catch (StoreException refusal) {
       return CompletableFuture.failedFuture(refusal);
@@ -120,8 +122,11 @@ record ReplicatedIndex(
     if (bucket.kind() != BucketNames.kindOf(bucket.name())) {
       throw new IllegalArgumentException("a name of the other kind of bucket");
     }
-    return call(bucket, new IndexCall.CreateBucket(bucket), IndexReply.OneBucket.class)
-        .thenApply(IndexReply.OneBucket::bucket);
+    try {
+      return names.create(homes.ofScope(bucket), bucket);
+    } catch (StoreException refusal) {
+      return CompletableFuture.failedFuture(refusal);
+    }
   }
 
   @Override
@@ -415,7 +420,9 @@ record ReplicatedIndex(
 
   @Override
   public List<String> groups() {
-    return List.of(BucketGroups.REGION, homes.ownZone());
+    return own.containsKey(GroupDirectory.OBJECTS)
+        ? List.of(BucketGroups.REGION, GroupDirectory.OBJECTS, homes.ownZone())
+        : List.of(BucketGroups.REGION, homes.ownZone());
   }
 
   @Override

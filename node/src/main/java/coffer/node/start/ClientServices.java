@@ -50,7 +50,7 @@ import coffer.node.object.lifecycle.Housekeeping;
 import coffer.node.object.lifecycle.LockedObjectKeys;
 import coffer.node.object.lifecycle.Recoding;
 import coffer.node.peer.Member;
-import coffer.node.peer.placement.Scope;
+import coffer.node.peer.placement.BucketHome;
 import coffer.node.peer.tls.OperatorCertificate;
 import coffer.node.rekey.NodeSteps;
 import coffer.node.rekey.Runs;
@@ -445,7 +445,7 @@ final class ClientServices {
             base.blobs(),
             base.disk(),
             accounts,
-            bucket -> index.leads(Scope.of(bucket).id()) && access.permits(bucket),
+            bucket -> index.leads(BucketHome.group(bucket)) && access.permits(bucket),
             held,
             new GarbageCheck(
                 NodeHolds.start(reads, base, housekeeping, metrics),

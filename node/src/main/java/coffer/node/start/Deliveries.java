@@ -7,7 +7,7 @@ import coffer.http.s3.encryption.EncryptionDecider;
 import coffer.kms.service.S3Keys;
 import coffer.metrics.Metrics;
 import coffer.node.config.NodeSettings;
-import coffer.node.peer.placement.Scope;
+import coffer.node.peer.placement.BucketHome;
 import coffer.store.bucket.Buckets;
 import coffer.store.object.Objects;
 import java.time.Clock;
@@ -75,7 +75,7 @@ record Deliveries(
             objects,
             delivered,
             accounts,
-            bucket -> index.leads(Scope.of(bucket).id()),
+            bucket -> index.leads(BucketHome.group(bucket)),
             base.index().keyRing());
     var worker =
         base.workers()

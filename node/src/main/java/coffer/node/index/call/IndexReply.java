@@ -30,6 +30,20 @@ public sealed interface IndexReply {
 
   record Buckets(List<Bucket> buckets) implements IndexReply {}
 
+  /**
+   * The region's reply to the creation or lookup of a bucket that it lacks and will never get.
+   *
+   * @param group the group that takes new general purpose buckets
+   */
+  record Elsewhere(String group) implements IndexReply {}
+
+  /**
+   * The region's reply to a listing, once another group takes new general purpose buckets.
+   *
+   * @param group has the rest of the list
+   */
+  record SomeBuckets(List<Bucket> buckets, String group) implements IndexReply {}
+
   /** The reply to a put into a bucket that has or had versioning. */
   record Stored(Optional<String> versionId) implements IndexReply {}
 

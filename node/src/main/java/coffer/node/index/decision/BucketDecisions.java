@@ -1,10 +1,12 @@
 package coffer.node.index.decision;
 
 import coffer.node.index.call.IndexCall;
+import coffer.node.index.call.IndexReply;
 import coffer.node.index.row.BucketCodec;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.node.peer.placement.GroupDirectory;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
@@ -30,6 +32,38 @@ final class BucketDecisions {
     if (!present.equals(Optional.of(bucket.id()))) {
       throw new StoreException(Failure.NO_SUCH_BUCKET);
     }
+  }
+
+  /** As {@link #find}, but names the group to ask next if there is one. */
+  static IndexReply lookUp(IndexView view, String name) {
+    var found = find(view, name);
+    var next = found.isEmpty() ? successor(view) : Optional.<String>empty();
+    return next.isPresent()
+        ? new IndexReply.Elsewhere(next.get())
+        : new IndexReply.OneBucket(found);
+  }
+
+  /**
+   * As {@link #create}, unless another group takes the new buckets. A bucket for objects whose
+   * bucket's row was lost is not new, and stays with them.
+   */
+  static Decision<IndexReply> createOrRefer(IndexView view, Bucket bucket) {
+    return lookUp(view, bucket.name()) instanceof IndexReply.Elsewhere elsewhere
+            && !hasObjects(view, bucket)
+        ? Decision.unchanged(elsewhere)
+        : create(view, bucket).map(IndexReply.OneBucket::new);
+  }
+
+  /** The group that takes new buckets in place of this one. Only the region's rows name one. */
+  private static Optional<String> successor(IndexView view) {
+    return GroupDecisions.objectsAreReady(view)
+        ? Optional.of(GroupDirectory.OBJECTS)
+        : Optional.empty();
+  }
+
+  private static boolean hasObjects(IndexView view, Bucket bucket) {
+    return anyUnder(view, RowKeys.objects(bucket.id()))
+        || anyUnder(view, RowKeys.versions(bucket.id()));
   }
 
   static Decision<Optional<Bucket>> create(IndexView view, Bucket bucket) {
@@ -81,8 +115,7 @@ final class BucketDecisions {
    */
   static Decision<Void> delete(IndexView view, Bucket bucket, Instant now) {
     require(view, bucket);
-    if (anyUnder(view, RowKeys.objects(bucket.id()))
-        || anyUnder(view, RowKeys.versions(bucket.id()))) {
+    if (hasObjects(view, bucket)) {
       throw notEmpty(bucket);
     }
     var changes = new RowChanges().delete(RowKeys.bucket(bucket.name()));
@@ -121,6 +154,14 @@ final class BucketDecisions {
         }
       }
     }
+  }
+
+  /** As {@link #list}, and names the group that has further buckets of this kind. */
+  static IndexReply page(IndexView view, String account, String after, int limit) {
+    var buckets = list(view, account, after, limit);
+    return successor(view)
+        .<IndexReply>map(group -> new IndexReply.SomeBuckets(buckets, group))
+        .orElseGet(() -> new IndexReply.Buckets(buckets));
   }
 
   static List<Bucket> list(IndexView view, String account, String after, int limit) {

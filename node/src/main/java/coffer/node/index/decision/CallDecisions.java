@@ -28,8 +28,7 @@ public final class CallDecisions {
   public static Decision<IndexReply> decide(
       IndexView view, IndexCall.Write write, Instant now, Supplier<Optional<Instant>> trusted) {
     return switch (write) {
-      case IndexCall.CreateBucket(var bucket) ->
-          BucketDecisions.create(view, bucket).map(IndexReply.OneBucket::new);
+      case IndexCall.CreateBucket(var bucket) -> BucketDecisions.createOrRefer(view, bucket);
       case IndexCall.ReplaceBucket(var changed) ->
           BucketDecisions.replace(view, changed).map(IndexReply.OneBucket::new);
       case IndexCall.DeleteBucket(var bucket) -> done(BucketDecisions.delete(view, bucket, now));
@@ -130,10 +129,9 @@ public final class CallDecisions {
   /** The answer of a read; fails with {@link coffer.store.StoreException} when it is refused. */
   public static IndexReply read(IndexView view, IndexCall.Read read) {
     return switch (read) {
-      case IndexCall.FindBucket(var name) ->
-          new IndexReply.OneBucket(BucketDecisions.find(view, name));
+      case IndexCall.FindBucket(var name) -> BucketDecisions.lookUp(view, name);
       case IndexCall.ListBuckets(var account, var after, var limit) ->
-          new IndexReply.Buckets(BucketDecisions.list(view, account, after, limit));
+          BucketDecisions.page(view, account, after, limit);
       case IndexCall.Find(var bucket, var key, var infoOnly, var versionId, var partless) ->
           new IndexReply.Found(
               infoOnly.orElse(false)

@@ -2,7 +2,7 @@ package coffer.node.object.lifecycle;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import coffer.node.peer.placement.Scope;
+import coffer.node.peer.placement.BucketHome;
 import coffer.store.bucket.Bucket;
 import java.util.UUID;
 
@@ -21,7 +21,7 @@ record Position(String group, String rules, int scan, String after, long kept) {
   static Position start(Bucket bucket) {
     var text = bucket.id() + bucket.versioning().isPresent() + bucket.lifecycle().orElse("");
     var rules = UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).toString();
-    return new Position(Scope.of(bucket).id(), rules, 0, "", 0);
+    return new Position(BucketHome.group(bucket), rules, 0, "", 0);
   }
 
   /** The place after a page, of whose entries a number was left. */

@@ -213,6 +213,8 @@ final class IndexCodecTest {
         new IndexReply.Flag(true),
         new IndexReply.OneBucket(Optional.of(Samples.bucket("general", 2))),
         new IndexReply.Buckets(List.of(Samples.bucket("general", 2))),
+        new IndexReply.SomeBuckets(List.of(Samples.bucket("general", 2)), "objects"),
+        new IndexReply.Elsewhere("objects"),
         new IndexReply.Info(Samples.info("k", 5, "e")),
         new IndexReply.Found(Optional.of(object())),
         new IndexReply.Stored(Optional.of("0123456789abcdef")),
