@@ -8,8 +8,8 @@ import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerHandler;
 import coffer.node.peer.partition.IncompleteListException;
+import coffer.node.peer.placement.GroupDirectory.Group;
 import coffer.node.peer.placement.Placement;
-import coffer.node.peer.placement.Scope;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
@@ -81,17 +81,27 @@ final class CapacityCalls implements PeerHandler {
   }
 
   /**
-   * What a scope stores; empty if none of its nodes can tell. Blocks.
+   * What some groups store together; empty if none of the holders of one can tell. Blocks.
    *
    * @param answering ids of the nodes that are worth asking
    */
-  Optional<StoredBytes> stored(Scope scope, Set<String> answering) {
-    return counted(scope)
+  Optional<StoredBytes> stored(List<Group> ofScope, Set<String> answering) {
+    var sum = Optional.of(new StoredBytes(0, 0));
+    for (var group : ofScope) {
+      sum = sum.flatMap(before -> stored(group, answering).map(before::plus));
+    }
+    return sum;
+  }
+
+  private Optional<StoredBytes> stored(Group group, Set<String> answering) {
+    return counted(group)
         .or(
             () ->
-                scope.among(members.all()).stream()
+                members.all().stream()
+                    .filter(group::isHeldBy)
                     .filter(node -> !isSelf(node) && answering.contains(node.nodeId()))
-                    .map(node -> ask(node, STORED + scope.id(), STORED_TIMEOUT, StoredBytes.class))
+                    .map(
+                        node -> ask(node, STORED + group.name(), STORED_TIMEOUT, StoredBytes.class))
                     .flatMap(answer -> answer.join().stream())
                     .findFirst());
   }
@@ -104,10 +114,10 @@ final class CapacityCalls implements PeerHandler {
         .collect(Collectors.toSet());
   }
 
-  private Optional<StoredBytes> counted(Scope scope) {
+  private Optional<StoredBytes> counted(Group group) {
     try {
       return groups.stream()
-          .filter(rows -> rows.group().equals(scope.id()))
+          .filter(rows -> rows.group().equals(group.name()) && group.isHeldBy(members.self()))
           .findFirst()
           .map(StoredBytes::of);
     } catch (IncompleteListException building) {

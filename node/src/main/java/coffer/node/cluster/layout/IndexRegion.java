@@ -50,7 +50,7 @@ record IndexRegion(IndexNode index, CapacityCalls calls) implements Region {
 
   @Override
   public Optional<StoredBytes> bytes(Scope scope, Set<String> answering) {
-    return calls.stored(scope, answering);
+    return calls.stored(index.directory().in(scope), answering);
   }
 
   @Override

@@ -15,6 +15,10 @@ record StoredBytes(long codable, long copied) {
   /** Enough for an error of a few percent, unless a few blobs have most of the bytes. */
   private static final int SAMPLE = 20_000;
 
+  StoredBytes plus(StoredBytes other) {
+    return new StoredBytes(codable + other.codable, copied + other.copied);
+  }
+
   /** Exact for a small group, and else estimated from its first partitions. Blocks. */
   static StoredBytes of(GroupRows rows) {
     long codable = 0;
