@@ -3,6 +3,7 @@ package coffer.node.rekey;
 import coffer.admin.AdminException;
 import coffer.admin.AdminNode;
 import coffer.admin.AdminRoute;
+import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.rekey.NodeSteps.Action;
 import coffer.node.rekey.NodeSteps.Standing;
 import coffer.node.rekey.NodeSteps.Step;
@@ -11,11 +12,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Has all nodes take the steps of a run, one node after the other. Fails if one does not answer.
  */
-record AllNodes(Reporter reporter, Leak leak) {
+record AllNodes(Reporter reporter, Leak leak, Supplier<GroupDirectory> directory) {
   /** Calls {@link NodeSteps#synchronize} on each node, beginning with this one. */
   Map<AdminNode, Standing> synchronize() {
     var call = reporter.call();
@@ -34,12 +36,24 @@ record AllNodes(Reporter reporter, Leak leak) {
 
   /** Takes a step once for each group of the index, on a node that has the group's rows. */
   void inEachGroup(Action action, Consumer<RekeyEvent> events) {
+    var standings = synchronize();
+    replicas(directory.get(), standings)
+        .forEach((group, node) -> take(node, new Step(action, leak, group, 0), events));
+  }
+
+  /** A node for each group. Fails for a listed group that none has, since it may need the key. */
+  static Map<String, AdminNode> replicas(
+      GroupDirectory directory, Map<AdminNode, Standing> standings) {
     var replicas = new TreeMap<String, AdminNode>();
-    synchronize()
-        .forEach(
-            (node, standing) ->
-                standing.groups().forEach(group -> replicas.putIfAbsent(group, node)));
-    replicas.forEach((group, node) -> take(node, new Step(action, leak, group, 0), events));
+    standings.forEach(
+        (node, standing) -> standing.groups().forEach(group -> replicas.putIfAbsent(group, node)));
+    for (var group : directory.groups()) {
+      if (!replicas.containsKey(group.name())) {
+        throw AdminException.conflict(
+            "no node has the rows of the index group " + group.name() + ": see coffer status");
+      }
+    }
+    return replicas;
   }
 
   Findings onEachNode(Action action, long untilMillis) {

@@ -44,7 +44,7 @@ final class Rekeying {
     this.leak = leak;
     this.reporter = reporter;
     keys = own.keys();
-    nodes = new AllNodes(reporter, leak);
+    nodes = new AllNodes(reporter, leak, own.index()::directory);
     runs = new Runs(keys.ring());
     progress = new Progress(reporter);
   }
