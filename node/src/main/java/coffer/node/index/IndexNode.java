@@ -135,6 +135,9 @@ public final class IndexNode implements AutoCloseable {
           if (cluster.isPresent() && !name.equals(REGION)) {
             group.refreshKeysWith(this::regionCaughtUp);
           }
+          if (name.equals(GroupDirectory.OBJECTS)) {
+            group.requireRecentKeys(this::regionCaughtUp);
+          }
         });
     cluster.ifPresent(others -> others.start(groups, rows, room.restart()));
     DiskFaultHandler.start(

@@ -80,6 +80,12 @@ public interface ObjectIndex {
    */
   CompletionStage<List<Bucket>> allBuckets(String after, int limit);
 
+  /**
+   * Completes once a group of general purpose buckets, other than the region's, can commit no write
+   * that it has decided by an older key ring than that of the time of the call.
+   */
+  CompletionStage<Void> obeyKeyRing(String group);
+
   /** Finds a bucket of an account. Unlike a listing, it fails if a zone does not answer. */
   CompletionStage<Optional<Bucket>> anyBucket(String account);
 

@@ -170,6 +170,11 @@ record ReplicatedIndex(
   }
 
   @Override
+  public CompletionStage<Void> obeyKeyRing(String group) {
+    return RowCatchUp.newEntry(group, calls);
+  }
+
+  @Override
   public CompletionStage<Optional<Bucket>> anyBucket(String account) {
     return BucketLists.any(calls, homes, account);
   }

@@ -41,10 +41,16 @@ final class RowCatchUp {
    */
   static CompletionStage<Void> afterNewEntry(
       String group, Map<String, IndexRows> rows, IndexCalls calls) {
+    return newEntry(group, calls)
+        .thenCompose(_ -> of(Map.of(group, Objects.requireNonNull(rows.get(group))), calls));
+  }
+
+  /** As {@link #afterNewEntry}, without the wait for any rows here. */
+  static CompletionStage<Void> newEntry(String group, IndexCalls calls) {
     var noChange = new IndexCall.RingWrite("barrier", 0, Optional.empty());
     return calls
         .call(group, new IndexCall.WriteKeyRing(List.of(noChange)), IndexReply.Flag.class)
-        .thenCompose(_ -> of(Map.of(group, Objects.requireNonNull(rows.get(group))), calls));
+        .thenAccept(_ -> {});
   }
 
   private static CompletionStage<Void> reached(IndexRows rows, long index, int checks) {

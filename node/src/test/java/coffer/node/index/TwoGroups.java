@@ -75,8 +75,13 @@ public final class TwoGroups implements IndexCalls {
 
   /** The index of a further node, which has no replica and has not heard of the second group. */
   public ObjectIndex gateway() {
+    return gateway(this);
+  }
+
+  /** The same over other calls. */
+  public static ObjectIndex gateway(IndexCalls calls) {
     return new ReplicatedIndex(
-        this,
+        calls,
         Map.of(),
         new BucketGroups("zone1-az1", Optional.empty()),
         _ -> CompletableFuture.completedStage(null));

@@ -75,6 +75,7 @@ public final class IndexGroup implements GroupReplica {
   private final AppliedWaits waits;
   private final CommitKeys keys;
   private volatile Optional<Supplier<CompletionStage<Void>>> keyRefresh = Optional.empty();
+  private volatile Optional<KeyLease> keyLease = Optional.empty();
   private volatile Predicate<PlacedBlob> redundant = _ -> true;
   private volatile boolean closed;
 
@@ -124,6 +125,15 @@ public final class IndexGroup implements GroupReplica {
     keyRefresh = Optional.of(refresh);
   }
 
+  /**
+   * For a group that must not go on without the region: it takes writes only while its key ring is
+   * known to be recent. A write to the key ring, which such a group gets only as a barrier, always
+   * brings the key ring up to date first.
+   */
+  public void requireRecentKeys(Supplier<CompletionStage<Void>> catchUp) {
+    keyLease = Optional.of(new KeyLease(catchUp, () -> log.leadership().term(), System::nanoTime));
+  }
+
   /** Sets the check that new blobs must pass when this replica decides on their commit. */
   public void requireOfNewBlobs(Predicate<PlacedBlob> redundant) {
     this.redundant = redundant;
@@ -168,6 +178,18 @@ public final class IndexGroup implements GroupReplica {
     if (closed || (!alone && !leads())) {
       return CompletableFuture.failedFuture(notLeading());
     }
+    var lease = keyLease;
+    if (lease.isPresent()
+        && call instanceof IndexCall.Write
+        && (call instanceof IndexCall.WriteKeyRing || !lease.get().use())) {
+      var renewal = lease.get().renew().toCompletableFuture();
+      return passed(Timeouts.SHARED.limit(renewal, TimeUnit.MILLISECONDS.toNanos(KEY_REFRESH_MS)))
+          .thenCompose(_ -> dispatch(call, id));
+    }
+    return dispatch(call, id);
+  }
+
+  private CompletionStage<IndexReply> dispatch(IndexCall call, Optional<CallId> id) {
     return switch (call) {
       case IndexCall.WriteKeyRing ring ->
           // Wait until a majority knows the commit, since their copies of the key ring are read
@@ -249,6 +271,10 @@ public final class IndexGroup implements GroupReplica {
             "Nodes that took the data have been removed from the cluster. Please try again.");
       }
       return decide(view, write);
+    }
+    if (!keyLease.map(KeyLease::isOfThisTerm).orElse(true)) {
+      // The write has waited in the queue through an election.
+      throw new StoreException(Failure.UNAVAILABLE);
     }
     var now = clock.instant();
     return events.decide(

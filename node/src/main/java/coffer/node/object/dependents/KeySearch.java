@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import coffer.kms.stage.Reason;
 import coffer.node.index.ObjectIndex;
+import coffer.node.peer.placement.BucketHome;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
@@ -12,9 +13,11 @@ import coffer.store.encryption.PartKeys;
 import coffer.store.object.Objects;
 import coffer.store.object.Uploads;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
@@ -34,6 +37,7 @@ final class KeySearch {
   private final String keyArn;
   private final Predicate<Bucket> isDefaultOf;
   private final List<Dependent> found = new ArrayList<>();
+  private final Set<String> obeying = new HashSet<>();
   private int listings;
   private long examined;
 
@@ -107,7 +111,8 @@ final class KeySearch {
         Optional.ofNullable(at.cursor())
             .filter(saved -> saved.bucketId().equals(bucket.id()))
             .orElseGet(() -> begin(bucket));
-    return (cursor.versions() ? versions(bucket, cursor) : uploads(bucket, cursor))
+    return obeyKeyRing(bucket)
+        .thenCompose(_ -> cursor.versions() ? versions(bucket, cursor) : uploads(bucket, cursor))
         .exceptionallyCompose(failure -> unread(bucket, failure))
         .thenCompose(
             next ->
@@ -117,6 +122,17 @@ final class KeySearch {
                         buckets.subList(1, buckets.size()),
                         more,
                         new Position(bucket.name(), null)));
+  }
+
+  /**
+   * The leader of a group on chosen nodes may not know yet that the key is disabled. It could then
+   * commit an object under the key behind the search.
+   */
+  private CompletionStage<Void> obeyKeyRing(Bucket bucket) {
+    return BucketHome.named(bucket)
+        .filter(obeying::add)
+        .map(index::obeyKeyRing)
+        .orElseGet(() -> CompletableFuture.completedStage(null));
   }
 
   private Cursor begin(Bucket bucket) {

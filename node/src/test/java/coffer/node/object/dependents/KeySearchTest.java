@@ -6,11 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.index.MemoryIndex;
 import coffer.node.index.ObjectIndex;
+import coffer.node.index.TwoGroups;
 import coffer.node.index.call.IndexCall;
 import coffer.node.index.record.ObjectRecord;
 import coffer.node.index.record.Samples;
 import coffer.node.index.record.UploadRecord;
 import coffer.node.object.dependents.KeySearch.Position;
+import coffer.node.peer.placement.ChosenGroup;
+import coffer.node.peer.placement.GroupDirectory;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
@@ -36,7 +39,7 @@ final class KeySearchTest {
   private static final String NEW = "arn:new";
 
   private Predicate<IndexCall> fails = _ -> false;
-  private final ObjectIndex index =
+  private ObjectIndex index =
       MemoryIndex.of(
           InstantSource.fixed(Samples.NOW),
           () -> true,
@@ -92,6 +95,25 @@ final class KeySearchTest {
       position = page.next();
     }
     return found;
+  }
+
+  @Test
+  void writeThatTheGroupOfObjectsHadDecidedCommitsBeforeTheSearch() {
+    var groups = new TwoGroups();
+    groups.list(ChosenGroup.State.READY);
+    var made = get(groups.gateway().createBucket(TwoGroups.bucket("new", 1))).orElseThrow();
+    index =
+        TwoGroups.gateway(
+            (group, call, deadline) -> {
+              if (call instanceof IndexCall.WriteKeyRing && group.equals(GroupDirectory.OBJECTS)) {
+                put(made, "/late", OLD);
+              }
+              return groups.call(group, call, deadline);
+            });
+    assertEquals(List.of("OBJECT new/late"), search());
+
+    groups.silent.add(GroupDirectory.OBJECTS);
+    assertThrows(CompletionException.class, this::search);
   }
 
   @Test
