@@ -15,6 +15,11 @@ public interface BucketUsages {
    */
   boolean complete();
 
+  /** Whether the buckets of a kind are included. They are not if other nodes have some of them. */
+  default boolean includes(BucketKind kind) {
+    return true;
+  }
+
   /** All buckets, in no particular order. */
   List<BucketUsage> all();
 }

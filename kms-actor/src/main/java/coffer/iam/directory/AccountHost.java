@@ -23,6 +23,11 @@ public interface AccountHost {
   /** Completes if all nodes obey the records of accounts. */
   CompletionStage<Void> requireSupport();
 
+  /** Completes if the store can enforce a quota of the account as exactly as it promises. */
+  default CompletionStage<Void> requireExactQuota(String account) {
+    return CompletableFuture.completedStage(null);
+  }
+
   /**
    * Names something that an account owns, such as {@code the bucket photos}. Fails unless it is
    * certain that there is nothing.

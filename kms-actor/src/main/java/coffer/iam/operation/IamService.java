@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -128,10 +129,13 @@ public final class IamService {
 
   private CompletionStage<Fields> changeAccount(IamOperation operation, IamCall call) {
     authorize(operation, call);
-    return directory
-        .accounts()
-        .host()
-        .requireSupport()
+    var host = directory.accounts().host();
+    return host.requireSupport()
+        .thenCompose(
+            supported ->
+                TenantLimitOperations.setsQuota(operation, call)
+                    ? host.requireExactQuota(new Tenants(directory.accounts()).id(call))
+                    : CompletableFuture.completedStage(supported))
         .thenCompose(
             supported ->
                 operation.name().equals(TenantDeletion.NAME)

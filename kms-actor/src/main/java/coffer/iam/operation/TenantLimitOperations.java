@@ -9,6 +9,7 @@ import coffer.iam.record.RateLimit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 record TenantLimitOperations(IamEnvironment of, Tenants tenants) {
   static final int USER_LIMITS_MAX = 1000;
+
+  private static final String QUOTA = "UpdateAccountQuota";
 
   /** A slower body would run into the server's timeouts. */
   private static final long BYTES_PER_SECOND_MIN = 64 * 1024;
@@ -27,8 +30,15 @@ record TenantLimitOperations(IamEnvironment of, Tenants tenants) {
   static void add(List<IamOperation> table, IamEnvironment of) {
     var tenants = new Tenants(of.directory().accounts());
     var operations = new TenantLimitOperations(of, tenants);
-    table.add(tenants.aboutOne("UpdateAccountQuota", operations::quota));
+    table.add(tenants.aboutOne(QUOTA, operations::quota));
     table.add(tenants.aboutOne("UpdateAccountLimit", operations::limit));
+  }
+
+  /** Whether the call gives an account a quota, and does not just remove one. */
+  static boolean setsQuota(IamOperation operation, IamCall call) {
+    return operation.name().equals(QUOTA)
+        && Stream.of("Bytes", "Objects")
+            .anyMatch(name -> number(call.parameters(), name, 0, null) != null);
   }
 
   private Outcome quota(IamCall call) {

@@ -43,11 +43,17 @@ final class TenantOperationsTest {
 
   private static final class Host implements AccountHost {
     CompletionStage<Void> support = CompletableFuture.completedStage(null);
+    CompletionStage<Void> exactness = CompletableFuture.completedStage(null);
     CompletionStage<Optional<String>> property = CompletableFuture.completedStage(Optional.empty());
 
     @Override
     public CompletionStage<Void> requireSupport() {
       return support;
+    }
+
+    @Override
+    public CompletionStage<Void> requireExactQuota(String account) {
+      return exactness;
     }
 
     @Override
@@ -135,6 +141,17 @@ final class TenantOperationsTest {
     assertEquals(Map.of(acme, new AccountQuota(null, 0L)), known.quotas());
     fixture.createUser("ann");
     assertSame(known, accounts.known());
+  }
+
+  @Test
+  void quotaThatTheStoreCannotEnforceCanOnlyBeRemoved() {
+    fixture.call("UpdateAccountQuota", "AccountId", acme, "Bytes", "10");
+    host.exactness = unavailable();
+    assertEquals(
+        Code.ServiceUnavailable,
+        fixture.refused("UpdateAccountQuota", "AccountId", acme, "Objects", "5"));
+    fixture.call("UpdateAccountQuota", "AccountId", acme, "Bytes", "none");
+    assertEquals(Map.of(), accounts.known().quotas());
   }
 
   @ParameterizedTest

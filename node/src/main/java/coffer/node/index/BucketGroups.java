@@ -14,6 +14,7 @@ import coffer.store.bucket.BucketNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -97,7 +98,19 @@ final class BucketGroups {
         own.entrySet().stream()
             .collect(Collectors.toMap(Map.Entry::getKey, group -> group.getValue().quotas())),
         this::of,
-        () -> of(BucketKind.DIRECTORY));
+        () -> elsewhere(own.keySet()));
+  }
+
+  /** The groups of which this node has no replica, or one that may lack rows. */
+  List<String> elsewhere(Set<String> own) {
+    if (members.isEmpty()) {
+      return List.of();
+    }
+    var self = members.get().self();
+    return members.get().groups().groups().stream()
+        .filter(group -> !own.contains(group.name()) || !group.isHeldBy(self))
+        .map(GroupDirectory.Group::name)
+        .toList();
   }
 
   private static List<String> ofZones(GroupDirectory directory) {

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /**
  * Finds and creates buckets by name. The group of the name's scope is asked first, and may refer
@@ -80,15 +81,19 @@ final class BucketLookups {
    * As {@link ObjectIndex#createBucket}.
    *
    * @param first the group of the name's scope
+   * @param admit fails if the bucket must not be created in another group than that
    */
-  CompletionStage<Optional<Bucket>> create(String first, Bucket bucket) {
+  CompletionStage<Optional<Bucket>> create(
+      String first, Bucket bucket, Function<Bucket, CompletionStage<Void>> admit) {
     var local = BucketHome.in(first, bucket);
     return calls
         .call(first, new IndexCall.CreateBucket(local), IndexReply.class)
         .thenCompose(
             reply ->
                 reply instanceof IndexReply.Elsewhere(var group)
-                    ? createIn(group, BucketHome.in(group, bucket))
+                    ? admit
+                        .apply(bucket)
+                        .thenCompose(_ -> createIn(group, BucketHome.in(group, bucket)))
                     : CompletableFuture.completedStage(
                         ((IndexReply.OneBucket) reply)
                             .bucket()

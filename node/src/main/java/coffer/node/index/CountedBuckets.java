@@ -1,7 +1,7 @@
 package coffer.node.index;
 
 import coffer.node.index.database.IndexRows;
-import coffer.node.index.row.BucketCount;
+import coffer.node.peer.placement.Scope;
 import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.BucketUsage;
 import coffer.store.bucket.BucketUsages;
@@ -18,10 +18,21 @@ import java.util.function.BooleanSupplier;
  */
 final class CountedBuckets implements BucketUsages, AutoCloseable {
   private final Map<String, IndexRows> rows;
+  private final BooleanSupplier hasAll;
   private Optional<RowMigration> migration = Optional.empty();
 
-  CountedBuckets(Map<String, IndexRows> rows) {
+  /**
+   * @param hasAll whether this node has the rows of all general purpose buckets
+   */
+  CountedBuckets(Map<String, IndexRows> rows, BooleanSupplier hasAll) {
     this.rows = rows;
+    this.hasAll = hasAll;
+  }
+
+  /** A sum over some of the general purpose buckets would pass for that of all. */
+  @Override
+  public boolean includes(BucketKind kind) {
+    return kind == BucketKind.DIRECTORY || hasAll.getAsBoolean();
   }
 
   @Override
@@ -33,15 +44,23 @@ final class CountedBuckets implements BucketUsages, AutoCloseable {
   public List<BucketUsage> all() {
     var all = new ArrayList<BucketUsage>();
     rows.forEach(
-        (group, of) ->
-            of.counters().all().forEach((name, count) -> all.add(usage(group, name, count))));
+        (group, of) -> {
+          var kind = kindIn(group);
+          if (includes(kind)) {
+            of.counters()
+                .all()
+                .forEach(
+                    (name, count) ->
+                        all.add(new BucketUsage(name, kind, count.objects(), count.bytes())));
+          }
+        });
     return all;
   }
 
-  private static BucketUsage usage(String group, String name, BucketCount count) {
-    var kind =
-        group.equals(BucketGroups.REGION) ? BucketKind.GENERAL_PURPOSE : BucketKind.DIRECTORY;
-    return new BucketUsage(name, kind, count.objects(), count.bytes());
+  private static BucketKind kindIn(String group) {
+    return Scope.withId(group).filter(Scope.Zone.class::isInstance).isPresent()
+        ? BucketKind.DIRECTORY
+        : BucketKind.GENERAL_PURPOSE;
   }
 
   /**

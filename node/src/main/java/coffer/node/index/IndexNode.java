@@ -147,7 +147,9 @@ public final class IndexNode implements AutoCloseable {
         "garbage in the index",
         () -> rows.values().forEach(IndexRows::reviewGarbage));
     bound.start(rows, room.forChanges(), workers);
-    usages = new CountedBuckets(rows);
+    usages =
+        new CountedBuckets(
+            rows, () -> !buckets.elsewhere(rows.keySet()).contains(GroupDirectory.OBJECTS));
     usages.start(room.forChanges(), workers);
   }
 

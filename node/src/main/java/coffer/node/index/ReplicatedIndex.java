@@ -123,7 +123,7 @@ record ReplicatedIndex(
       throw new IllegalArgumentException("a name of the other kind of bucket");
     }
     try {
-      return names.create(homes.ofScope(bucket), bucket);
+      return names.create(homes.ofScope(bucket), bucket, quotas::requireExactWith);
     } catch (StoreException refusal) {
       return CompletableFuture.failedFuture(refusal);
     }

@@ -66,8 +66,10 @@ final class BucketMetrics {
       if (usages.complete()) {
         var all = usages.all();
         for (var kind : BucketKind.values()) {
-          long sum = all.stream().filter(bucket -> bucket.kind() == kind).mapToLong(value).sum();
-          sums.put(List.of(Metrics.label(kind), kind == BucketKind.DIRECTORY ? zone : ""), sum);
+          if (usages.includes(kind)) {
+            long sum = all.stream().filter(bucket -> bucket.kind() == kind).mapToLong(value).sum();
+            sums.put(List.of(Metrics.label(kind), kind == BucketKind.DIRECTORY ? zone : ""), sum);
+          }
         }
       }
       return sums;

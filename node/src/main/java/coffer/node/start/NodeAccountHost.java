@@ -8,6 +8,8 @@ import coffer.kms.stage.Reason;
 import coffer.kms.stage.StageFailure;
 import coffer.node.index.FeatureCheck;
 import coffer.node.index.IndexNode;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.event.Queue;
 import coffer.store.event.Targets;
 import java.util.Optional;
@@ -15,15 +17,32 @@ import java.util.concurrent.CompletionStage;
 
 /** What the index knows for the management of accounts. */
 record NodeAccountHost(IndexNode index) implements AccountHost {
+  private static final String UNLISTED = "The account's buckets cannot be listed: ";
+
   @Override
   public CompletionStage<Void> requireSupport() {
     return orUnavailable(index.require(FeatureCheck.ACCOUNTS), "");
   }
 
   @Override
+  public CompletionStage<Void> requireExactQuota(String account) {
+    return index
+        .index()
+        .quotas()
+        .requireExact(account)
+        .exceptionally(
+            failure -> {
+              var cause = StageFailure.cause(failure);
+              throw cause instanceof StoreException refusal
+                      && refusal.failure() == Failure.INVALID_BUCKET_STATE
+                  ? new IamException(Code.InvalidInput, String.valueOf(refusal.getMessage()))
+                  : new IamException(Code.ServiceUnavailable, UNLISTED + Reason.of(cause));
+            });
+  }
+
+  @Override
   public CompletionStage<Optional<String>> anyProperty(String account) {
-    return orUnavailable(
-            index.index().anyBucket(account), "The account's buckets cannot be listed: ")
+    return orUnavailable(index.index().anyBucket(account), UNLISTED)
         .thenApply(
             bucket ->
                 bucket

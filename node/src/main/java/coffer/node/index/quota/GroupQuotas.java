@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The quotas and the use of one replica's buckets. Thread-safe; nothing blocks. */
@@ -23,6 +24,7 @@ public final class GroupQuotas {
   private final Map<String, Long> refusals = new ConcurrentHashMap<>();
   private volatile Supplier<Map<String, Quota>> accounts = Map::of;
   private volatile Function<String, QuotaUse> everywhere = this::useOf;
+  private volatile Predicate<String> divided = _ -> false;
 
   public GroupQuotas(BucketCounters counters) {
     this.counters = counters;
@@ -35,6 +37,15 @@ public final class GroupQuotas {
   void limitAccounts(Supplier<Map<String, Quota>> quotas, Function<String, QuotaUse> use) {
     everywhere = use;
     accounts = quotas;
+  }
+
+  /** Refuses writes that add to an account with a quota and with buckets in the other group. */
+  void refuseAccountsOf(GroupQuotas other) {
+    divided = account -> !other.counters.owners().of(account).isEmpty();
+  }
+
+  boolean isDivided(String account) {
+    return divided.test(account);
   }
 
   /** The limits for the next batch; call when all earlier entries are applied. */

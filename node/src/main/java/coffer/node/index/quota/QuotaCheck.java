@@ -67,6 +67,11 @@ final class QuotaCheck implements WriteLimits {
     require(GroupQuotas.BUCKET, bucket.name(), bucket.quota(), useOf(bucket), added);
     var quota = ofAccounts.get(bucket.account());
     if (quota != null) {
+      if (group.isDivided(bucket.account())) {
+        // The quota was set while the account's first bucket here was being created.
+        group.refused(GroupQuotas.ACCOUNT);
+        throw DividedAccounts.refusal(bucket.account());
+      }
       require(GroupQuotas.ACCOUNT, bucket.account(), quota, useOf(bucket.account()), added);
     }
   }

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The use of accounts in the groups of other zones, as their leaders last reported it. A zone that
- * does not answer keeps its last figures. Thread-safe; nothing blocks.
+ * The use of accounts in the groups of which this node has no replica, as their leaders last
+ * reported it. A group that does not answer keeps its last figures. Thread-safe; nothing blocks.
  */
 final class ZoneUses {
   private final IndexCalls calls;
@@ -47,10 +47,10 @@ final class ZoneUses {
     return reported.keySet().containsAll(groups);
   }
 
-  QuotaUse of(String account) {
+  QuotaUse of(String account, List<String> groups) {
     var sum = QuotaUse.NONE;
-    for (var uses : reported.values()) {
-      sum = sum.plus(uses.getOrDefault(account, QuotaUse.NONE));
+    for (var group : groups) {
+      sum = sum.plus(reported.getOrDefault(group, Map.of()).getOrDefault(account, QuotaUse.NONE));
     }
     return sum;
   }

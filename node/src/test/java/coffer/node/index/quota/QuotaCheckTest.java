@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import coffer.node.index.call.IndexCall;
+import coffer.node.index.call.IndexReply;
 import coffer.node.index.database.IndexRows;
 import coffer.node.index.decision.CallDecisions;
 import coffer.node.index.log.LogPosition;
@@ -38,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -239,6 +242,52 @@ final class QuotaCheckTest {
     var batch = quotas.nextBatch();
     assertEquals(Optional.empty(), refusal(batch, decide(put(PLAIN, "a", 20))));
     assertEquals(Optional.of(Failure.QUOTA_EXCEEDED), refusal(batch, decide(put(other, "b", 1))));
+  }
+
+  @Test
+  void accountWithAQuotaAndOlderBucketsInTheRegionCanOnlyShrinkHere() {
+    store(PLAIN, 1000, 1000);
+    apply(decide(put(PLAIN, "k", 30)));
+    try (var region = new IndexRows(folder.resolve("region"))) {
+      var older = RowKeys.bucket("older");
+      var row = BucketCodec.encode(Samples.bucket("older", 2));
+      region.apply(new LogPosition(1, 1), new RowChanges().put(older, row).encode());
+      var own = Map.of("region", new GroupQuotas(region.counters()), "objects", quotas);
+      var all = new Quotas((_, _, _) -> fail(), own, _ -> "objects", List::of);
+      assertEquals(Optional.empty(), refusal(quotas.nextBatch(), decide(put(PLAIN, "a", 1))));
+
+      var quota = new Quota(Optional.of(100L), Optional.empty());
+      all.start(() -> Map.of(PLAIN.account(), quota), () -> true);
+      assertEquals(
+          Optional.of(Failure.INVALID_BUCKET_STATE),
+          refusal(quotas.nextBatch(), decide(put(PLAIN, "a", 1))));
+      assertEquals(Optional.empty(), refusal(quotas.nextBatch(), decide(put(PLAIN, "k", 20))));
+
+      region.apply(new LogPosition(1, 2), new RowChanges().delete(older).encode());
+      var batch = quotas.nextBatch();
+      assertEquals(Optional.empty(), refusal(batch, decide(put(PLAIN, "a", 70))));
+      assertEquals(Optional.of(Failure.QUOTA_EXCEEDED), refusal(batch, decide(put(PLAIN, "b", 1))));
+    }
+  }
+
+  @Test
+  void replicaThatIsBeingFilledCountsOnlyWhenItLeads() {
+    store(PLAIN, 1000, 1000);
+    apply(decide(put(PLAIN, "k", 30)));
+    try (var region = new IndexRows(folder.resolve("region"))) {
+      var reported = new IndexReply.Uses(Optional.of(Map.of(PLAIN.account(), new QuotaUse(90, 3))));
+      var all =
+          new Quotas(
+              (_, _, _) -> CompletableFuture.completedStage(reported),
+              Map.of("region", new GroupQuotas(region.counters()), "objects", quotas),
+              _ -> "objects",
+              () -> List.of("objects"));
+      all.start(Map::of, () -> true);
+      assertEquals(Optional.empty(), all.useOfAccount(PLAIN.account()));
+      all.askZones();
+      assertEquals(Optional.of(new QuotaUse(90, 3)), all.useOfAccount(PLAIN.account()));
+      assertEquals(new QuotaUse(30, 1), quotas.useEverywhere(PLAIN.account()));
+    }
   }
 
   /** As a restore writes them, parts come before their uploads. */
