@@ -9,9 +9,8 @@ import java.util.function.Consumer;
  * stays until it is removed or exceeds the target's {@link Bound}. An outbox is named by the id of
  * its target, or by {@link #lane} if the target has several.
  *
- * <p>Reads come from this node's replica, which is current where it {@link #leads}. Writes work on
- * any node, and complete when they are durable. Stages fail with {@link
- * coffer.store.StoreException}.
+ * <p>Reads are current on the node that {@link #leads}. Writes work on any node, and complete when
+ * they are durable. Stages fail with {@link coffer.store.StoreException}.
  */
 public interface Outboxes {
   /** The most entries that one call reads or removes. */
@@ -46,11 +45,19 @@ public interface Outboxes {
   boolean leads();
 
   /**
-   * Reads entries in the order of their sequences.
+   * Reads the entries of one {@link Sequences range}, in the order of their sequences.
    *
-   * @param after 0 for the first
+   * @param after a sequence of that range, or the number before its first
    */
   CompletionStage<List<Entry>> read(String outbox, long after, int limit);
+
+  /**
+   * Reads the next entries of all ranges, those of each in order. A range whose group does not
+   * answer is left out, so a later call may find entries that this one has not.
+   */
+  default CompletionStage<List<Entry>> read(String outbox, OutboxCursor after, int limit) {
+    return read(outbox, after.highest(), limit);
+  }
 
   /** Removes delivered entries; those that are gone already are ignored. */
   CompletionStage<Void> remove(String outbox, List<Long> sequences);
@@ -71,7 +78,8 @@ public interface Outboxes {
 
   /**
    * Reports the name of each outbox that gets entries. The listener must not block. It hears
-   * nothing of entries that arrive in a snapshot, so workers also look now and then.
+   * nothing of entries that arrive in a snapshot, or in a group without a replica here, so workers
+   * also look now and then.
    */
   Registration onAdded(Consumer<String> listener);
 

@@ -1,15 +1,17 @@
 package coffer.node.index;
 
+import coffer.kms.ring.KeyRing;
 import coffer.node.index.call.IndexCalls;
-import coffer.node.index.call.IndexReply;
 import coffer.node.index.database.IndexRows;
 import coffer.node.index.decision.GarbageDecisions;
 import coffer.node.index.layout.ReplicatedView;
 import coffer.node.index.outbox.ReplicatedOutboxes;
+import coffer.node.index.outbox.StoreOutboxes;
 import coffer.node.index.row.ChosenGroupsCodec;
 import coffer.node.index.row.LayoutCodec;
 import coffer.node.index.row.RowKeys;
 import coffer.node.peer.Member;
+import coffer.node.peer.placement.GroupDirectory;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,13 +25,16 @@ public final class IndexEvents {
   private final BoundRows bound;
   private final ReplicatedView view;
   private final IndexCalls calls;
+  private final KeyRing ring;
 
   IndexEvents(
       Map<String, IndexRows> rows,
       Optional<ReplicatedMembers> members,
       BoundRows bound,
       ReplicatedView view,
-      IndexCalls calls) {
+      IndexCalls calls,
+      KeyRing ring) {
+    this.ring = ring;
     this.calls = calls;
     this.view = view;
     this.rows = rows;
@@ -57,30 +62,41 @@ public final class IndexEvents {
 
   /** Registers a listener for changes of batch jobs. */
   public void onJobs(Runnable listener) {
-    onRegionRows(RowKeys.JOB, listener);
+    onRows(Objects.requireNonNull(rows.get(BucketGroups.REGION)), RowKeys.JOB, listener);
   }
 
   /** Registers a listener for changes of any outbox. */
   public void onOutboxes(Runnable listener) {
-    onRegionRows(RowKeys.OUTBOX, listener);
+    rows.values().forEach(of -> onRows(of, RowKeys.OUTBOX, listener));
   }
 
-  private void onRegionRows(byte kind, Runnable listener) {
-    Objects.requireNonNull(rows.get(BucketGroups.REGION))
-        .onApply(
-            changes -> {
-              if (changes.touches(kind)) {
-                listener.run();
-              }
-            });
+  private static void onRows(IndexRows group, byte kind, Runnable listener) {
+    group.onApply(
+        changes -> {
+          if (changes.touches(kind)) {
+            listener.run();
+          }
+        });
   }
 
   /** Opens the outboxes of the events about objects; the caller closes them. */
-  public ReplicatedOutboxes outboxes(ObjectIndex index) {
-    return new ReplicatedOutboxes(
-        Objects.requireNonNull(rows.get(BucketGroups.REGION)),
-        call -> calls.call(BucketGroups.REGION, call, IndexReply.Flag.class),
-        () -> index.leads(BucketGroups.REGION));
+  public StoreOutboxes outboxes(ObjectIndex index) {
+    return new StoreOutboxes(
+        outboxes(index, BucketGroups.REGION, Optional.empty()).orElseThrow(),
+        outboxes(index, GroupDirectory.OBJECTS, Optional.of(ring)),
+        calls,
+        () -> objects().isPresent(),
+        () -> objects().filter(group -> group.isHeldBy(view.self())).isPresent());
+  }
+
+  private Optional<GroupDirectory.Group> objects() {
+    return members.flatMap(all -> all.groups().find(GroupDirectory.OBJECTS));
+  }
+
+  private Optional<ReplicatedOutboxes> outboxes(
+      ObjectIndex index, String group, Optional<KeyRing> targets) {
+    return Optional.ofNullable(rows.get(group))
+        .map(held -> new ReplicatedOutboxes(group, held, calls, () -> index.leads(group), targets));
   }
 
   /** Registers a listener for blobs that newly applied rows refer to. */

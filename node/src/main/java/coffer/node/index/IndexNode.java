@@ -133,7 +133,10 @@ public final class IndexNode implements AutoCloseable {
     groups.forEach(
         (name, group) -> {
           if (cluster.isPresent() && !name.equals(REGION)) {
-            group.refreshKeysWith(this::regionCaughtUp);
+            group.refreshKeysWith(() -> RowCatchUp.of(keyRing, calls));
+          }
+          if (name.equals(GroupDirectory.OBJECTS)) {
+            group.takeTargetsFrom(keyRing);
           }
           if (name.equals(GroupDirectory.OBJECTS)) {
             group.requireRecentKeys(this::regionCaughtUp);
@@ -326,7 +329,7 @@ public final class IndexNode implements AutoCloseable {
 
   /** The events of this node's rows. */
   public IndexEvents events() {
-    return new IndexEvents(rows, cluster.map(ClusterCalls::members), bound, view, calls);
+    return new IndexEvents(rows, cluster.map(ClusterCalls::members), bound, view, calls, keyRing);
   }
 
   /** Whether both logs accept writes; see {@link ReplicatedLog#writable}. */

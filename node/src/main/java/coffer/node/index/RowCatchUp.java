@@ -1,5 +1,6 @@
 package coffer.node.index;
 
+import coffer.kms.ring.KeyRing;
 import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexCalls;
 import coffer.node.index.call.IndexReply;
@@ -12,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /** The wait until a node's rows have caught up with those of the leaders. */
 final class RowCatchUp {
@@ -29,10 +31,20 @@ final class RowCatchUp {
           calls
               .call(
                   group.getKey(), new IndexCall.Barrier(Optional.empty()), IndexReply.Applied.class)
-              .thenCompose(leader -> reached(group.getValue(), leader.index(), CHECKS));
+              .thenCompose(
+                  leader ->
+                      reached(() -> group.getValue().applied().index(), leader.index(), CHECKS));
       all = all.thenCombine(following, (one, other) -> one);
     }
     return all;
+  }
+
+  /** The same for the copy of the key ring in memory, which follows the region's rows. */
+  static CompletionStage<Void> of(KeyRing copy, IndexCalls calls) {
+    return calls
+        .call(
+            BucketGroups.REGION, new IndexCall.Barrier(Optional.empty()), IndexReply.Applied.class)
+        .thenCompose(leader -> reached(copy::position, leader.index(), CHECKS));
   }
 
   /**
@@ -53,8 +65,8 @@ final class RowCatchUp {
         .thenAccept(_ -> {});
   }
 
-  private static CompletionStage<Void> reached(IndexRows rows, long index, int checks) {
-    if (rows.applied().index() >= index) {
+  private static CompletionStage<Void> reached(LongSupplier applied, long index, int checks) {
+    if (applied.getAsLong() >= index) {
       return CompletableFuture.completedFuture(null);
     }
     if (checks == 0) {
@@ -62,6 +74,6 @@ final class RowCatchUp {
           new IllegalStateException("this replica does not catch up with its leader"));
     }
     return CompletableFuture.<Void>supplyAsync(() -> null, PAUSE)
-        .thenCompose(later -> reached(rows, index, checks - 1));
+        .thenCompose(later -> reached(applied, index, checks - 1));
   }
 }

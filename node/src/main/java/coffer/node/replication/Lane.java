@@ -3,6 +3,7 @@ package coffer.node.replication;
 import coffer.kms.stage.Reason;
 import coffer.store.bucket.Bucket;
 import coffer.store.event.Entry;
+import coffer.store.event.OutboxCursor;
 import coffer.store.event.Outboxes;
 import coffer.store.replication.Omission;
 import coffer.store.replication.Outcome;
@@ -131,7 +132,7 @@ final class Lane implements Sender.Listener {
   private void work() {
     var window = new Window(threads);
     var scan = CompletableFuture.<Void>completedFuture(null);
-    long after = 0;
+    var after = new OutboxCursor();
     long busy = System.nanoTime();
     long removed = busy;
     while (System.nanoTime() - busy < IDLE.toNanos()) {
@@ -143,7 +144,7 @@ final class Lane implements Sender.Listener {
         return;
       }
       for (var entry : entries) {
-        after = entry.sequence();
+        after.pass(entry.sequence());
         open.incrementAndGet();
         watch(window.add(entry.event().key(), () -> deliver(entry)));
       }
@@ -162,7 +163,7 @@ final class Lane implements Sender.Listener {
     }
   }
 
-  private List<Entry> read(long after, int limit) {
+  private List<Entry> read(OutboxCursor after, int limit) {
     return Waits.of(parts.outboxes().read(outbox, after, limit));
   }
 

@@ -6,6 +6,7 @@ import coffer.store.bucket.Buckets;
 import coffer.store.event.Backlog;
 import coffer.store.event.Entry;
 import coffer.store.event.EventDocuments;
+import coffer.store.event.OutboxCursor;
 import coffer.store.event.Outboxes;
 import coffer.store.event.Site;
 import coffer.store.event.Targets;
@@ -253,7 +254,7 @@ public final class Replicator implements AutoCloseable {
   /** The entries are read before the bucket, so none is of a configuration that is just put. */
   private void discard(String outbox) {
     var backlog = Waits.of(parts.outboxes().backlog(outbox));
-    var entries = Waits.of(parts.outboxes().read(outbox, 0, Outboxes.BATCH_MAX));
+    var entries = Waits.of(parts.outboxes().read(outbox, new OutboxCursor(), Outboxes.BATCH_MAX));
     var bucket = bucketOf(outbox);
     if (bucket.flatMap(ReplicationConfiguration::of).isEmpty()
         && bucket.map(found -> Waits.of(parts.stranded().mark(found))).orElse(true)) {

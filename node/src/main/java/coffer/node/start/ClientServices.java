@@ -242,7 +242,7 @@ final class ClientServices {
             base.workers(),
             stopWith);
     services.iam().findKeyDependentsWith(new KeyDependents(index.index(), kms.forS3()));
-    var listeners = new Listeners(buckets, events.outboxes()::follow, clock);
+    var listeners = new Listeners(buckets, events.feed(), clock);
     var replication =
         new NodeReplication(
             index, folder.nodeId(), events.outboxes(), events.failures(), base.time().dates());

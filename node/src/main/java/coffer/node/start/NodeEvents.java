@@ -1,8 +1,9 @@
 package coffer.node.start;
 
 import coffer.node.cluster.status.TargetBacklog;
-import coffer.node.index.outbox.ReplicatedOutboxes;
+import coffer.node.index.outbox.StoreOutboxes;
 import coffer.node.start.event.EventTasks;
+import coffer.node.start.event.ListenerFeed;
 import coffer.node.start.event.NodeQueues;
 import coffer.store.event.Outboxes;
 import coffer.store.event.TargetFailures;
@@ -12,10 +13,11 @@ import java.util.function.BiConsumer;
 /** A node's outboxes, kept within their bounds, and their backlogs for the status. */
 final class NodeEvents {
 
-  private final ReplicatedOutboxes outboxes;
+  private final StoreOutboxes outboxes;
   private final TargetFailures failures;
   private final NodeQueues queues;
   private final EventTasks periodic;
+  private final ListenerFeed feed;
   private volatile List<TargetBacklog> backlogs = List.of();
 
   /**
@@ -46,12 +48,20 @@ final class NodeEvents {
     periodic.every(
         tasks,
         "backlogs of events",
-        () -> backlogs = TargetBacklog.of(outboxes.bounded(), time.dates().instant()));
+        () -> {
+          outboxes.look();
+          backlogs = TargetBacklog.of(outboxes.bounded(), time.dates().instant());
+        });
+    feed = new ListenerFeed(outboxes, tasks);
     stopWith.accept("bounds of outboxes", tasks);
   }
 
   Outboxes outboxes() {
     return outboxes;
+  }
+
+  ListenerFeed feed() {
+    return feed;
   }
 
   TargetFailures failures() {

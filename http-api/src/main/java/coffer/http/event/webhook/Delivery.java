@@ -4,7 +4,6 @@ import coffer.http.event.webhook.Window.Line;
 import coffer.store.event.Entry;
 import coffer.store.event.Outboxes;
 import coffer.store.event.Webhook;
-import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletionStage;
@@ -122,7 +121,7 @@ final class Delivery {
     if (!unread || wanted == 0) {
       return false;
     }
-    var entries = entriesAfter(window.last(), wanted);
+    var entries = outboxes.read(outbox, window.cursor(), wanted).toCompletableFuture().join();
     entries.forEach(entry -> window.add(entry, now));
     unread = entries.size() == wanted;
     return !entries.isEmpty();
@@ -168,13 +167,9 @@ final class Delivery {
 
   /** Empty if the entry has expired or was purged. */
   private Optional<Entry> stored(long sequence) {
-    return entriesAfter(sequence - 1, 1).stream()
+    return outboxes.read(outbox, sequence - 1, 1).toCompletableFuture().join().stream()
         .filter(entry -> entry.sequence() == sequence)
         .findFirst();
-  }
-
-  private List<Entry> entriesAfter(long sequence, int limit) {
-    return outboxes.read(outbox, sequence, limit).toCompletableFuture().join();
   }
 
   private int requests() {

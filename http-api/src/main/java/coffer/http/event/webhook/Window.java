@@ -2,6 +2,7 @@ package coffer.http.event.webhook;
 
 import coffer.kms.stage.Backoff;
 import coffer.store.event.Entry;
+import coffer.store.event.OutboxCursor;
 import com.dynatrace.hash4j.hashing.Hasher64;
 import com.dynatrace.hash4j.hashing.Hashing;
 import java.time.Duration;
@@ -60,11 +61,11 @@ final class Window {
   private final Queue<Line> resting =
       new PriorityQueue<>((one, other) -> Long.signum(one.due - other.due));
   private int events;
-  private long last;
+  private final OutboxCursor cursor = new OutboxCursor();
 
-  /** The sequence of the latest entry that was added; 0 at first. */
-  long last() {
-    return last;
+  /** How far entries have been added. */
+  OutboxCursor cursor() {
+    return cursor;
   }
 
   /** How many more entries to read now. */
@@ -83,7 +84,7 @@ final class Window {
       ready.add(line);
     }
     line.sequences.add(entry.sequence());
-    last = entry.sequence();
+    cursor.pass(entry.sequence());
     events++;
   }
 

@@ -4,6 +4,7 @@ import coffer.store.event.Entry;
 import coffer.store.event.EventMessage;
 import coffer.store.event.Outboxes;
 import coffer.store.event.Queue;
+import coffer.store.event.Sequences;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -90,7 +91,11 @@ public final class LeasedMessages implements Messages {
       int room = budget.room(Queue.accountIn(queue)) + counted - leases.size();
       int wanted = Math.min(room, limit - messages.size());
       if (wanted > 0) {
-        read(queue, leases.cursor(), wanted).forEach(this::add);
+        outboxes
+            .read(queue, leases.cursor(), wanted)
+            .toCompletableFuture()
+            .join()
+            .forEach(this::add);
       }
       addReturned(false);
       return new Received(messages, room == 0);
@@ -118,13 +123,10 @@ public final class LeasedMessages implements Messages {
 
   /** Reads an entry. If it was purged or has expired, all up to the next one are forgotten. */
   private Optional<Entry> entryAt(String queue, Leases leases, long sequence) {
-    var found = read(queue, sequence - 1, 1);
-    leases.forget(sequence, found.isEmpty() ? Long.MAX_VALUE : found.getFirst().sequence());
+    var found = outboxes.read(queue, sequence - 1, 1).toCompletableFuture().join();
+    leases.forget(
+        sequence, found.isEmpty() ? Sequences.endOf(sequence) : found.getFirst().sequence());
     return found.stream().filter(entry -> entry.sequence() == sequence).findFirst();
-  }
-
-  private List<Entry> read(String queue, long after, int limit) {
-    return outboxes.read(queue, after, limit).toCompletableFuture().join();
   }
 
   @Override
@@ -160,7 +162,10 @@ public final class LeasedMessages implements Messages {
 
   private void forgetBeforeFirst(String queue, Leases leases) {
     if (leases.size() > 0) {
-      entryAt(queue, leases, 1);
+      leases
+          .cursor()
+          .ranges()
+          .forEach(range -> entryAt(queue, leases, Sequences.before(range) + 1));
     }
   }
 

@@ -1,5 +1,6 @@
 package coffer.store.event.queue;
 
+import coffer.store.event.OutboxCursor;
 import coffer.store.event.queue.Messages.Extended;
 import coffer.store.event.queue.Messages.Extension;
 import coffer.store.event.queue.Messages.Receipt;
@@ -47,10 +48,10 @@ final class Leases {
       new TreeSet<>(Comparator.comparingLong(Lease::end).thenComparingLong(Lease::sequence));
   private final NavigableSet<Lease> returned =
       new TreeSet<>(Comparator.comparingInt(Lease::rank).thenComparingLong(Lease::sequence));
-  private long cursor;
+  private final OutboxCursor cursor = new OutboxCursor();
 
-  /** The highest sequence that has been received. */
-  long cursor() {
+  /** How far the messages have been received. */
+  OutboxCursor cursor() {
     return cursor;
   }
 
@@ -89,7 +90,7 @@ final class Leases {
             terms.now(),
             terms.now() + terms.hiddenSeconds() * 1000L);
     hide(lease);
-    cursor = Math.max(cursor, sequence);
+    cursor.pass(sequence);
     return lease;
   }
 

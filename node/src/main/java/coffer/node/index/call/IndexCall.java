@@ -75,6 +75,8 @@ public sealed interface IndexCall {
         case ListUploads list -> false;
         case OldestGarbage list -> false;
         case ListJobRows list -> false;
+        case ReadOutbox list -> false;
+        case ListOutboxes list -> false;
       };
     }
   }
@@ -304,6 +306,12 @@ public sealed interface IndexCall {
   record TrimOutbox(String outbox) implements Write {}
 
   record SettleDrops(String outbox, long dropped) implements Write {}
+
+  /** Reads the entries after a sequence. Only the group of objects is asked. */
+  record ReadOutbox(String outbox, long after, int limit) implements Read {}
+
+  /** Lists the sums of outboxes, from a name on. Only the group of objects is asked. */
+  record ListOutboxes(String from, int limit) implements Read {}
 
   record FindBucket(String name) implements Read {}
 

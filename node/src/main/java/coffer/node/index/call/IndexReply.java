@@ -72,6 +72,23 @@ public sealed interface IndexReply {
 
   record JobRows(List<KeyRing.Row> rows) implements IndexReply {}
 
+  /**
+   * @param last the last sequence of any outbox of the group
+   */
+  record Events(List<NumberedEvent> events, long last) implements IndexReply {}
+
+  /**
+   * @param event as {@code EventCodec} encodes it
+   */
+  record NumberedEvent(long sequence, byte[] event) {}
+
+  record OutboxRows(List<OutboxSums> rows) implements IndexReply {}
+
+  /**
+   * @param row as {@code OutboxRow} encodes it
+   */
+  record OutboxSums(String outbox, byte[] row) {}
+
   record GarbageRuns(List<Garbage> runs) implements IndexReply {}
 
   /**

@@ -154,6 +154,8 @@ public final class CallDecisions {
               GarbageDecisions.oldest(view, from.orElse(Instant.EPOCH), limit));
       case IndexCall.ListJobRows(var prefix, var after, var limit) ->
           new IndexReply.JobRows(JobDecisions.list(view, prefix, after, limit));
+      case IndexCall.ReadOutbox call -> OutboxReads.page(view, call);
+      case IndexCall.ListOutboxes call -> OutboxReads.page(view, call);
       case IndexCall.CountUse _, IndexCall.CheckRoom _ ->
           throw new IllegalArgumentException("the leader's counters answer this, not rows");
       case IndexCall.Barrier barrier -> new IndexReply.Applied(PositionCodec.of(view).index());

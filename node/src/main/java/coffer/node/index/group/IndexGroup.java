@@ -1,6 +1,7 @@
 package coffer.node.index.group;
 
 import coffer.kms.key.KeyStates;
+import coffer.kms.ring.KeyRing;
 import coffer.kms.stage.StageFailure;
 import coffer.kms.stage.Timeouts;
 import coffer.node.index.call.CallId;
@@ -64,7 +65,8 @@ public final class IndexGroup implements GroupReplica {
   private final InstantSource clock;
   private final Supplier<Optional<Instant>> trusted;
   private final boolean alone;
-  private final EventDecisions events = new EventDecisions();
+  private volatile EventDecisions events = new EventDecisions();
+  private volatile EventDecisions eventsAfterRefresh = events;
   private final WriteQueue arrivals = new WriteQueue();
   private final ActorRef<Command> actor;
   private final BooleanSupplier room;
@@ -134,6 +136,13 @@ public final class IndexGroup implements GroupReplica {
     keyLease = Optional.of(new KeyLease(catchUp, () -> log.leadership().term(), System::nanoTime));
   }
 
+  /** For the group of objects, together with {@link #refreshKeysWith}. */
+  public void takeTargetsFrom(KeyRing copy) {
+    var decisions = EventDecisions.ofObjects(copy);
+    eventsAfterRefresh = decisions.withCurrentTargets();
+    events = decisions;
+  }
+
   /** Sets the check that new blobs must pass when this replica decides on their commit. */
   public void requireOfNewBlobs(Predicate<PlacedBlob> redundant) {
     this.redundant = redundant;
@@ -194,9 +203,10 @@ public final class IndexGroup implements GroupReplica {
       case IndexCall.WriteKeyRing ring ->
           // Wait until a majority knows the commit, since their copies of the key ring are read
           // without a barrier.
-          write(ring, id).thenCompose(reply -> passed(log.spread()).thenApply(passed -> reply));
+          write(ring, id, events)
+              .thenCompose(reply -> passed(log.spread()).thenApply(passed -> reply));
       case IndexCall.Write write ->
-          keyRefresh.isEmpty() ? write(write, id) : writeWithFreshKeys(write, id);
+          keyRefresh.isEmpty() ? write(write, id, events) : writeWithFreshKeys(write, id);
       case IndexCall.Barrier(var asker) when asker.isPresent() -> readIndex(asker.get());
       case IndexCall.Read read -> read(read, log::readBarrier);
     };
@@ -212,7 +222,8 @@ public final class IndexGroup implements GroupReplica {
   }
 
   /** Decides the call; if there are changes, completes once they are durable. */
-  private CompletionStage<IndexReply> write(IndexCall.Write call, Optional<CallId> id) {
+  private CompletionStage<IndexReply> write(
+      IndexCall.Write call, Optional<CallId> id, EventDecisions deciding) {
     if (writeRefusal.isPresent()) {
       return CompletableFuture.failedFuture(
           new StoreException(Failure.UNAVAILABLE, writeRefusal.get()));
@@ -227,7 +238,8 @@ public final class IndexGroup implements GroupReplica {
     }
     var answer = new CompletableFuture<IndexReply>();
     var counted = answer.whenComplete((reply, failure) -> writing.decrementAndGet());
-    var request = new Request(id, view -> decide(view, call), answer, !restoresStore(call));
+    var request =
+        new Request(id, view -> decide(view, call, deciding), answer, !restoresStore(call));
     if (arrivals.add(request)) {
       actor.tell(new Arrived());
     }
@@ -240,11 +252,12 @@ public final class IndexGroup implements GroupReplica {
 
   private CompletionStage<IndexReply> writeWithFreshKeys(
       IndexCall.Write call, Optional<CallId> id) {
-    return write(call, id)
+    return write(call, id, events)
         .exceptionallyCompose(
             failure ->
-                CommitKeys.refused(failure)
-                    ? refreshKeys().thenCompose(_ -> write(call, id))
+                CommitKeys.refused(failure) || EventDecisions.doubted(failure)
+                    ? refreshKeys()
+                        .thenCompose(fresh -> write(call, id, fresh ? eventsAfterRefresh : events))
                     : CompletableFuture.failedStage(failure));
   }
 
@@ -263,21 +276,22 @@ public final class IndexGroup implements GroupReplica {
     return call instanceof IndexCall.Restore(var saved) && !RestoreDecision.isOfObjects(saved);
   }
 
-  private Decision<IndexReply> decide(IndexView view, IndexCall.Write call) {
+  private Decision<IndexReply> decide(
+      IndexView view, IndexCall.Write call, EventDecisions deciding) {
     if (call instanceof IndexCall.Placed(var blobs, var write)) {
       if (!blobs.stream().allMatch(redundant)) {
         throw new StoreException(
             Failure.UNAVAILABLE,
             "Nodes that took the data have been removed from the cluster. Please try again.");
       }
-      return decide(view, write);
+      return decide(view, write, deciding);
     }
     if (!keyLease.map(KeyLease::isOfThisTerm).orElse(true)) {
       // The write has waited in the queue through an election.
       throw new StoreException(Failure.UNAVAILABLE);
     }
     var now = clock.instant();
-    return events.decide(
+    return deciding.decide(
         view,
         call,
         now,

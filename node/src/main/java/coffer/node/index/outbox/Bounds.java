@@ -2,12 +2,9 @@ package coffer.node.index.outbox;
 
 import coffer.kms.ring.RowCodec;
 import coffer.node.index.row.IndexView;
-import coffer.node.index.row.KeyRingCodec;
-import coffer.node.index.row.RowKeys;
 import coffer.store.event.Bound;
 import coffer.store.event.Outboxes;
 import coffer.store.event.Site;
-import coffer.store.event.Target;
 import java.util.Optional;
 
 /** The bounds of outboxes, from the rows of their targets. */
@@ -24,6 +21,11 @@ final class Bounds {
   record Bounded(Bound bound) {}
 
   private final ParsedRows<Bound> parsed = new ParsedRows<>();
+  private final TargetRows targets;
+
+  Bounds(TargetRows targets) {
+    this.targets = targets;
+  }
 
   /** Empty if the outbox's target does not exist. */
   Optional<Bound> of(IndexView view, String outbox) {
@@ -34,12 +36,8 @@ final class Bounds {
     if (target.equals(Site.KIND + Site.LOCAL)) {
       return Optional.of(Bound.USUAL);
     }
-    var key = RowKeys.keyRing(Target.ROWS + target);
-    return view.get(key)
-        .map(
-            row ->
-                parsed.of(
-                    target, row, () -> CODEC.decode(KeyRingCodec.decode(key, row).value()).bound()))
+    return targets
+        .find(view, target, parsed, row -> CODEC.decode(row).bound())
         .map(own -> QueuedBytes.narrowed(view, outbox, own));
   }
 }

@@ -1,5 +1,7 @@
 package coffer.node.index.outbox;
 
+import coffer.kms.ring.KeyRing;
+import coffer.kms.stage.StageFailure;
 import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexReply;
 import coffer.node.index.decision.Decision;
@@ -8,12 +10,16 @@ import coffer.node.index.row.EventCodec;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.event.Bound;
 import coffer.store.event.Event;
 import coffer.store.event.Origin;
+import coffer.store.event.Outboxes;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -23,11 +29,49 @@ import java.util.function.Supplier;
  * does. Rules are those of the stored bucket, whatever the caller knew. Pure but for its caches.
  */
 public final class EventDecisions {
+  private static final String DOUBTED_TARGET = "UnconfirmedTarget";
+
   private record Subscribed(Bucket bucket, List<Subscriber> subscribers) {}
 
   private final ParsedRows<Subscribed> buckets = new ParsedRows<>();
-  private final Bounds bounds = new Bounds();
-  private final QueueAdmission queues = new QueueAdmission();
+  private final TargetRows targets;
+  private final Bounds bounds;
+  private final QueueAdmission queues;
+  private final int range;
+  private final boolean targetsAreCurrent;
+
+  /** For a group whose rows include the targets. */
+  public EventDecisions() {
+    this(new TargetRows.Own(), 0, true);
+  }
+
+  private EventDecisions(TargetRows targets, int range, boolean targetsAreCurrent) {
+    this.targets = targets;
+    this.range = range;
+    this.targetsAreCurrent = targetsAreCurrent;
+    bounds = new Bounds(targets);
+    queues = new QueueAdmission(targets);
+  }
+
+  /**
+   * For the group of objects, which finds the targets in its node's copy of the key ring. That may
+   * be behind, so a call is {@link #doubted} if it would drop events for want of a target or of its
+   * consent.
+   */
+  public static EventDecisions ofObjects(KeyRing copy) {
+    return new EventDecisions(new TargetRows.Copy(copy), StoreOutboxes.OBJECTS_RANGE, false);
+  }
+
+  /** The same decisions, for calls since whose arrival the copy has been brought up to date. */
+  public EventDecisions withCurrentTargets() {
+    return new EventDecisions(targets, range, true);
+  }
+
+  /** Whether a call must be decided again {@link #withCurrentTargets}. */
+  public static boolean doubted(Throwable failure) {
+    return StageFailure.cause(failure) instanceof StoreException refusal
+        && refusal.details().containsKey(DOUBTED_TARGET);
+  }
 
   /**
    * Decides the calls about outboxes, and adds their events to all others.
@@ -44,8 +88,8 @@ public final class EventDecisions {
     return switch (call) {
       case IndexCall.AddEvent(var outbox, var event) -> {
         var changes = new RowChanges();
-        OutboxDecisions.add(
-            view, changes, outbox, bounds.of(view, outbox), EventCodec.decode(event), now);
+        var bound = certain(outbox, bounds.of(view, outbox));
+        OutboxDecisions.add(view, changes, outbox, bound, EventCodec.decode(event), now, range);
         yield changed(changes);
       }
       case IndexCall.RemoveEvents(var outbox, var sequences) ->
@@ -55,7 +99,9 @@ public final class EventDecisions {
       case IndexCall.SettleDrops(var outbox, var dropped) ->
           changed(OutboxDecisions.settle(view, outbox, dropped, now));
       case IndexCall.TrimOutbox(var outbox) ->
-          changed(OutboxDecisions.trim(view, outbox, bounds.of(view, outbox), now, trusted.get()));
+          changed(
+              OutboxDecisions.trim(
+                  view, outbox, certain(outbox, bounds.of(view, outbox)), now, trusted.get()));
       case IndexCall.Attributed(var origin, var write) ->
           withEvents(view, write, others.apply(write), origin, now);
       default -> withEvents(view, call, others.apply(call), Origin.STORE, now);
@@ -86,7 +132,8 @@ public final class EventDecisions {
         subscriber.on(
             change.get(),
             (outbox, event) ->
-                OutboxDecisions.add(view, changes, outbox, bound(view, outbox, event), event, now));
+                OutboxDecisions.add(
+                    view, changes, outbox, bound(view, outbox, event), event, now, range));
       }
     }
     return decision;
@@ -94,7 +141,20 @@ public final class EventDecisions {
 
   /** An event that its queue refuses is dropped and counted, like one without a target. */
   private Optional<Bound> bound(IndexView view, String outbox, Event event) {
-    return queues.refuses(view, outbox, event) ? Optional.empty() : bounds.of(view, outbox);
+    return certain(
+        outbox, queues.refuses(view, outbox, event) ? Optional.empty() : bounds.of(view, outbox));
+  }
+
+  private Optional<Bound> certain(String outbox, Optional<Bound> bound) {
+    if (bound.isEmpty() && !targetsAreCurrent) {
+      var target = Outboxes.targetOf(outbox);
+      throw new StoreException(
+          Failure.UNAVAILABLE,
+          "The cluster cannot tell now whether %s takes this event. Please try again."
+              .formatted(target),
+          Map.of(DOUBTED_TARGET, target));
+    }
+    return bound;
   }
 
   private Optional<Subscribed> subscribed(IndexView view, String name) {

@@ -1,6 +1,7 @@
 package coffer.node.index.outbox;
 
-import coffer.node.index.outbox.OutboxReads.Stored;
+import coffer.node.index.decision.OutboxReads;
+import coffer.node.index.decision.OutboxReads.Stored;
 import coffer.node.index.row.EventCodec;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.OutboxRow;
@@ -11,6 +12,7 @@ import coffer.store.event.Bound;
 import coffer.store.event.Entry;
 import coffer.store.event.Event;
 import coffer.store.event.Outboxes;
+import coffer.store.event.Sequences;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -29,14 +31,19 @@ final class OutboxDecisions {
 
   private OutboxDecisions() {}
 
-  /** Adds an event, or counts it as dropped; fails with SlowDown if the bound says so. */
+  /**
+   * Adds an event, or counts it as dropped; fails with SlowDown if the bound says so.
+   *
+   * @param range that of the group's sequences
+   */
   static void add(
       IndexView view,
       RowChanges changes,
       String outbox,
       Optional<Bound> bound,
       Event event,
-      Instant now) {
+      Instant now,
+      int range) {
     var edit = new OutboxEdit(view, changes, outbox, now);
     var row = EventCodec.encode(event);
     var backlog = edit.backlog();
@@ -50,16 +57,17 @@ final class OutboxDecisions {
           Map.of(Bound.FULL_TARGET, Outboxes.targetOf(outbox)));
     }
     if (fits) {
-      edit.add(new Entry(nextSequence(view, changes, now), event), row);
+      edit.add(new Entry(nextSequence(view, changes, now, range), event), row);
     } else {
       edit.countDrop();
     }
     edit.finish();
   }
 
-  private static long nextSequence(IndexView view, RowChanges changes, Instant now) {
+  private static long nextSequence(IndexView view, RowChanges changes, Instant now, int range) {
     long last = changes.after(view, OutboxRow.sequence()).map(OutboxRow::decodeSequence).orElse(0L);
-    long next = Math.max(last + 1, now.toEpochMilli() << SEQUENCE_BITS_PER_MS);
+    long next =
+        Math.max(last + 1, Sequences.before(range) + (now.toEpochMilli() << SEQUENCE_BITS_PER_MS));
     changes.put(OutboxRow.sequence(), OutboxRow.encodeSequence(next));
     return next;
   }

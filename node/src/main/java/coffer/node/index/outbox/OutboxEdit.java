@@ -1,6 +1,7 @@
 package coffer.node.index.outbox;
 
-import coffer.node.index.outbox.OutboxReads.Stored;
+import coffer.node.index.decision.OutboxReads;
+import coffer.node.index.decision.OutboxReads.Stored;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.OutboxRow;
 import coffer.node.index.row.RowChanges;

@@ -2,11 +2,8 @@ package coffer.node.index.outbox;
 
 import coffer.kms.ring.RowCodec;
 import coffer.node.index.row.IndexView;
-import coffer.node.index.row.KeyRingCodec;
-import coffer.node.index.row.RowKeys;
 import coffer.store.event.Event;
 import coffer.store.event.Queue;
-import coffer.store.event.Target;
 import coffer.store.event.queue.QueuePolicy;
 
 /**
@@ -20,16 +17,20 @@ final class QueueAdmission {
   private record Guarded(Queue queue, QueuePolicy policy) {}
 
   private final ParsedRows<Guarded> parsed = new ParsedRows<>();
+  private final TargetRows targets;
+
+  QueueAdmission(TargetRows targets) {
+    this.targets = targets;
+  }
 
   /** Whether the outbox is a queue's that does not take the events of this bucket. */
   boolean refuses(IndexView view, String outbox, Event event) {
     if (!outbox.startsWith(QUEUES)) {
       return false;
     }
-    var key = RowKeys.keyRing(Target.ROWS + outbox);
     var bucket = event.bucket();
-    return view.get(key)
-        .map(row -> parsed.of(outbox, row, () -> guarded(KeyRingCodec.decode(key, row).value())))
+    return targets
+        .find(view, outbox, parsed, QueueAdmission::guarded)
         .filter(of -> !of.policy().admits(of.queue().arn(bucket.region()), bucket, event.time()))
         .isPresent();
   }

@@ -1,9 +1,9 @@
 package coffer.node.index.outbox;
 
-import coffer.node.index.call.IndexCall;
-import coffer.node.index.call.IndexReply;
+import coffer.kms.ring.KeyRing;
+import coffer.node.index.call.IndexCalls;
 import coffer.node.index.database.IndexRows;
-import coffer.node.index.row.EventCodec;
+import coffer.node.index.decision.OutboxReads;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.OutboxRow;
 import coffer.store.Failure;
@@ -27,15 +27,15 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** The outboxes in the region's group, which has all buckets that cause events. */
+/** The outboxes in this node's replica of one group. */
 public final class ReplicatedOutboxes implements Outboxes, AutoCloseable {
   private static final int READERS = 2;
   private static final int READS_WAITING_MAX = 4096;
 
   private final IndexRows rows;
-  private final Function<IndexCall.Write, CompletionStage<IndexReply.Flag>> leader;
+  private final OutboxWrites writes;
   private final BooleanSupplier leads;
-  private final Bounds bounds = new Bounds();
+  private final Bounds bounds;
   private final OutboxWatchers watchers = new OutboxWatchers();
   private final ExecutorService readers =
       new ThreadPoolExecutor(
@@ -47,15 +47,19 @@ public final class ReplicatedOutboxes implements Outboxes, AutoCloseable {
           Thread.ofPlatform().name("coffer-outbox-", 0).daemon().factory());
 
   /**
-   * @param leader makes a call, whose answer says whether it has changed anything
+   * @param targets the node's copy of the key ring; empty if that is among these rows
    */
   public ReplicatedOutboxes(
+      String group,
       IndexRows rows,
-      Function<IndexCall.Write, CompletionStage<IndexReply.Flag>> leader,
-      BooleanSupplier leads) {
+      IndexCalls calls,
+      BooleanSupplier leads,
+      Optional<KeyRing> targets) {
     this.rows = rows;
-    this.leader = leader;
     this.leads = leads;
+    writes = new OutboxWrites(calls, group);
+    bounds =
+        new Bounds(targets.<TargetRows>map(TargetRows.Copy::new).orElseGet(TargetRows.Own::new));
     rows.onApply(watchers::applied);
   }
 
@@ -71,26 +75,22 @@ public final class ReplicatedOutboxes implements Outboxes, AutoCloseable {
 
   @Override
   public CompletionStage<Void> remove(String outbox, List<Long> sequences) {
-    if (sequences.size() > BATCH_MAX) {
-      throw new IllegalArgumentException("more than " + BATCH_MAX + " entries at once");
-    }
-    return write(new IndexCall.RemoveEvents(outbox, List.copyOf(sequences)));
+    return writes.remove(outbox, sequences);
   }
 
   @Override
   public CompletionStage<Void> add(String outbox, Event event) {
-    return write(new IndexCall.AddEvent(outbox, EventCodec.encode(event)));
+    return writes.add(outbox, event);
   }
 
   @Override
   public CompletionStage<Void> purge(String outbox) {
-    return read(view -> view.get(OutboxRow.sequence()).map(OutboxRow::decodeSequence).orElse(0L))
-        .thenCompose(last -> repeat(new IndexCall.PurgeOutbox(outbox, last)));
+    return read(OutboxReads::lastSequence).thenCompose(last -> writes.purge(outbox, last));
   }
 
   @Override
   public CompletionStage<Void> settle(String outbox, long dropped) {
-    return write(new IndexCall.SettleDrops(outbox, dropped));
+    return writes.settle(outbox, dropped);
   }
 
   @Override
@@ -131,7 +131,7 @@ public final class ReplicatedOutboxes implements Outboxes, AutoCloseable {
       return;
     }
     for (var outbox : rows.read(view -> due(view, trusted))) {
-      repeat(new IndexCall.TrimOutbox(outbox)).toCompletableFuture().join();
+      writes.trim(outbox).toCompletableFuture().join();
     }
   }
 
@@ -142,11 +142,18 @@ public final class ReplicatedOutboxes implements Outboxes, AutoCloseable {
 
   /** The backlogs with their bounds, without those of listeners. Blocks. */
   public List<BoundedBacklog> bounded() {
-    return rows.read(
-        view ->
-            backlogs(view).stream()
-                .map(of -> new BoundedBacklog(of, bounds.of(view, of.outbox())))
-                .toList());
+    return rows.read(view -> withBounds(view, backlogs(view)));
+  }
+
+  /** Backlogs of another group, with the bounds of their targets. Blocks. */
+  List<BoundedBacklog> withBounds(List<Backlog> backlogs) {
+    return rows.read(view -> withBounds(view, backlogs));
+  }
+
+  private List<BoundedBacklog> withBounds(IndexView view, List<Backlog> backlogs) {
+    return backlogs.stream()
+        .map(of -> new BoundedBacklog(of, bounds.of(view, of.outbox())))
+        .toList();
   }
 
   private List<String> due(IndexView view, Optional<Instant> trusted) {
@@ -155,32 +162,6 @@ public final class ReplicatedOutboxes implements Outboxes, AutoCloseable {
             row -> OutboxDecisions.needsTrim(row, bounds.of(view, row.backlog().outbox()), trusted))
         .map(row -> row.backlog().outbox())
         .toList();
-  }
-
-  /** Repeats a call until it changes nothing. */
-  private CompletionStage<Void> repeat(IndexCall.Write call) {
-    var done = new CompletableFuture<Void>();
-    repeat(call, done);
-    return done;
-  }
-
-  private void repeat(IndexCall.Write call, CompletableFuture<Void> done) {
-    leader
-        .apply(call)
-        .whenComplete(
-            (changed, failure) -> {
-              if (failure != null) {
-                done.completeExceptionally(failure);
-              } else if (changed.value()) {
-                repeat(call, done);
-              } else {
-                done.complete(null);
-              }
-            });
-  }
-
-  private CompletionStage<Void> write(IndexCall.Write call) {
-    return leader.apply(call).thenAccept(changed -> {});
   }
 
   private <R> CompletionStage<R> read(Function<IndexView, R> reader) {

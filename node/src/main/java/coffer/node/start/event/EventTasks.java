@@ -1,13 +1,13 @@
 package coffer.node.start.event;
 
 import coffer.node.index.IndexNode;
-import coffer.node.index.outbox.ReplicatedOutboxes;
+import coffer.node.index.outbox.StoreOutboxes;
 import coffer.store.event.Target;
 import coffer.worker.Workers;
 import java.time.Duration;
 
 /** The periodic tasks about events. They rest while the store has no target and no outbox. */
-public record EventTasks(IndexNode index, ReplicatedOutboxes outboxes) {
+public record EventTasks(IndexNode index, StoreOutboxes outboxes) {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
   /** In case a notification is missed. */

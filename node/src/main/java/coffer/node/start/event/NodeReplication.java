@@ -5,9 +5,12 @@ import coffer.kms.rootkey.RootKey;
 import coffer.metrics.Metrics;
 import coffer.node.index.FeatureCheck;
 import coffer.node.index.IndexNode;
+import coffer.node.index.outbox.OutboxParts;
+import coffer.node.index.outbox.StoreOutboxes;
 import coffer.node.replication.Replicator;
 import coffer.store.bucket.Buckets;
 import coffer.store.event.Backlog;
+import coffer.store.event.BoundedBacklog;
 import coffer.store.event.Outboxes;
 import coffer.store.event.Site;
 import coffer.store.event.TargetFailures;
@@ -103,7 +106,7 @@ public final class NodeReplication {
             streams);
     stopWith.accept("replication", new Replicator(parts, workers));
     var tasks = workers.group();
-    periodic.every(tasks, "lag of replication", this::measure);
+    periodic.every(tasks, "lag of replication", () -> measure(periodic.outboxes()));
     stopWith.accept("lag of replication", tasks);
     register(metrics);
   }
@@ -113,9 +116,9 @@ public final class NodeReplication {
         || index.members().flatMap(all -> all.byId(id)).isPresent();
   }
 
-  private void measure() {
+  private void measure(StoreOutboxes outboxes) {
     backlogs =
-        replications.outboxes().backlogs().toCompletableFuture().join().stream()
+        OutboxParts.sums(outboxes.bounded().stream().map(BoundedBacklog::backlog)).stream()
             .filter(backlog -> backlog.outbox().startsWith(Site.KIND))
             .sorted(Comparator.comparing(backlog -> backlog.oldest().orElse(Instant.MAX)))
             .limit(SERIES_MAX)

@@ -136,6 +136,8 @@ final class IndexCodecTest {
         new IndexCall.PurgeOutbox("webhook/a", 2),
         new IndexCall.TrimOutbox("webhook/a"),
         new IndexCall.SettleDrops("webhook/a", 3),
+        new IndexCall.ReadOutbox("webhook/a", 3, 10),
+        new IndexCall.ListOutboxes("webhook/a", 10),
         new IndexCall.Reencrypt(
             bucket,
             "k",
@@ -239,6 +241,8 @@ final class IndexCodecTest {
         new IndexReply.Uses(Optional.of(Map.of("account", new QuotaUse(1L << 40, 7)))),
         new IndexReply.GarbageRuns(List.of(new Garbage(Samples.id(1), Samples.NOW))),
         new IndexReply.JobRows(List.of(new KeyRing.Row("open/1", 2, new byte[] {3}))),
+        new IndexReply.Events(List.of(new IndexReply.NumberedEvent(7, new byte[] {3})), 9),
+        new IndexReply.OutboxRows(List.of(new IndexReply.OutboxSums("webhook/a", new byte[] {3}))),
         new IndexReply.Announced("n1"),
         new IndexReply.Streams(
             Optional.of(

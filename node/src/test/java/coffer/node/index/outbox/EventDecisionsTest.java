@@ -11,6 +11,7 @@ import coffer.node.index.call.IndexReply;
 import coffer.node.index.decision.CallDecisions;
 import coffer.node.index.decision.Decision;
 import coffer.node.index.decision.MapView;
+import coffer.node.index.decision.OutboxReads;
 import coffer.node.index.record.Samples;
 import coffer.node.index.row.EventCodec;
 import coffer.node.index.row.OutboxRow;
@@ -263,7 +264,10 @@ final class EventDecisionsTest {
     QueuedBytes.add(view, forgotten, "queue/1/c", QueuedBytes.OF_ACCOUNT_MAX - 2L * EVENT_BYTES);
     view.apply(new Decision<>(forgotten, true));
     Supplier<List<Long>> room =
-        () -> queues.stream().map(id -> new Bounds().of(view, id).orElseThrow().bytes()).toList();
+        () ->
+            queues.stream()
+                .map(id -> new Bounds(new TargetRows.Own()).of(view, id).orElseThrow().bytes())
+                .toList();
     long usual = Bound.USUAL.bytes();
 
     call(new IndexCall.AddEvent("queue/1/a", EventCodec.encode(event(now))));

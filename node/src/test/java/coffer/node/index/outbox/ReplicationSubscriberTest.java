@@ -10,6 +10,7 @@ import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexReply;
 import coffer.node.index.decision.CallDecisions;
 import coffer.node.index.decision.MapView;
+import coffer.node.index.decision.OutboxReads;
 import coffer.node.index.record.Judged;
 import coffer.node.index.record.ObjectRecord;
 import coffer.node.index.record.Samples;

@@ -24,8 +24,8 @@ import org.apache.pekko.stream.javadsl.Keep;
 import org.apache.pekko.stream.javadsl.Source;
 
 /**
- * The clients that listen to buckets on this node. Each sees the events that the node's replica
- * applies. One that would miss some, or may no longer have them, has its stream ended.
+ * The clients that listen to buckets on this node. Each sees the events that its {@link Feed}
+ * reports. One that would miss some, or may no longer have them, has its stream ended.
  */
 public final class Listeners implements AutoCloseable {
   /** How often {@link #review} is due. */
@@ -52,6 +52,11 @@ public final class Listeners implements AutoCloseable {
   @FunctionalInterface
   public interface Feed {
     Outboxes.Registration follow(String outbox, Consumer<Entry> listener);
+
+    /** The feed of a bucket's events, which misses none that is made after it has completed. */
+    default CompletionStage<Feed> of(Bucket bucket) {
+      return CompletableFuture.completedStage(this);
+    }
   }
 
   private record Listener(Request request, BoundedSourceQueue<Entry> queue) {}
@@ -80,12 +85,15 @@ public final class Listeners implements AutoCloseable {
     }
     return lease
         .renew(request.bucket())
+        .thenCompose(_ -> feed.of(request.bucket()))
         .thenApply(
-            renewed ->
+            ofBucket ->
                 Source.<Entry>queue(WAITING_MAX)
                     .watchTermination(Keep.both())
                     .mapMaterializedValue(
-                        stream -> start(new Listener(request, stream.first()), stream.second())));
+                        stream ->
+                            start(
+                                new Listener(request, stream.first()), ofBucket, stream.second())));
   }
 
   private boolean hasRoomFor(Request request) {
@@ -95,7 +103,7 @@ public final class Listeners implements AutoCloseable {
   }
 
   /** Checks the limits again, since many requests may have waited for one lease. */
-  private synchronized NotUsed start(Listener listener, CompletionStage<?> ended) {
+  private synchronized NotUsed start(Listener listener, Feed ofBucket, CompletionStage<?> ended) {
     var bucket = listener.request().bucket();
     if (!hasRoomFor(listener.request())) {
       breakOff(listener, "too many clients listen");
@@ -103,7 +111,7 @@ public final class Listeners implements AutoCloseable {
     }
     open.add(listener);
     leased.put(bucket.id(), bucket.name());
-    var following = feed.follow(Outboxes.listening(bucket.id()), of -> offer(listener, of));
+    var following = ofBucket.follow(Outboxes.listening(bucket.id()), of -> offer(listener, of));
     ended.whenComplete(
         (done, failure) -> {
           following.close();
