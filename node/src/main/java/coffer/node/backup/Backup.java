@@ -198,6 +198,7 @@ public final class Backup {
     for (var group : about.groups()) {
       frozen.add(freeze(group));
     }
+    requireAllGroups(about.groups(), frozen.getLast());
     try (var blobs = new BlobCopy(node, files, pace, progress)) {
       var groups = new ArrayList<Group>();
       var heartbeat = new Heartbeat(progress);
@@ -209,7 +210,7 @@ public final class Backup {
       var allMissing = missing.size() > Manifest.MISSING_MAX ? write(missing) : null;
       var manifest =
           new Manifest(
-              about.rotating() ? Manifest.VERSION_ROTATING : Manifest.VERSION,
+              Manifest.versionOf(groups, about.rotating()),
               ID.format(began) + "-" + job.substring(job.length() - 4),
               began.toString(),
               about.cluster(),
@@ -264,6 +265,20 @@ public final class Backup {
               .formatted(group, RootKey.fingerprint(key)));
     }
     return frozen;
+  }
+
+  /**
+   * The node that named the groups may have been behind. The one that saved the region's rows had
+   * caught up, so it knows each group that had buckets when the backup began.
+   */
+  static void requireAllGroups(List<String> saved, Frozen region) throws IOException {
+    for (var group : region.otherGroups().keySet()) {
+      if (!saved.contains(group)) {
+        throw new IOException(
+            "the group %s was added to the index as the backup began: start it again"
+                .formatted(group));
+      }
+    }
   }
 
   /** A backup may take hours, and a store may lose what it has acknowledged. */
@@ -342,7 +357,7 @@ public final class Backup {
       }
       copies.add(copy);
     }
-    return new Group(group, copies);
+    return new Group(group, copies, about.otherGroups().get(group));
   }
 
   /**

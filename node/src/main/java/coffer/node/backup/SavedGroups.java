@@ -32,7 +32,9 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** The index of a backup, decrypted in a temporary folder, where it can be read. */
@@ -75,16 +77,17 @@ public final class SavedGroups implements AutoCloseable {
 
   /** The groups of a backup; fails with a sentence if the scope of one is unknown. */
   public static GroupDirectory directory(Manifest manifest) throws IOException {
-    var names = manifest.groups().stream().map(Group::name).toList();
-    var directory = GroupDirectory.ofNames(names);
-    for (var name : names) {
-      if (directory.find(name).isEmpty()) {
+    var groups = new ArrayList<GroupDirectory.Group>();
+    for (var group : manifest.groups()) {
+      var scope = Scope.withId(Objects.requireNonNullElse(group.scope(), group.name()));
+      if (scope.isEmpty()) {
         throw new IOException(
             "backup %s has the group %s, which this release cannot restore"
-                .formatted(manifest.id(), name));
+                .formatted(manifest.id(), group.name()));
       }
+      groups.add(new GroupDirectory.Group(group.name(), scope.get(), Set.of()));
     }
-    return directory;
+    return new GroupDirectory(groups);
   }
 
   /** The name of the group that has a bucket; fails with a sentence when none does. */

@@ -267,7 +267,7 @@ public final class Verification {
             && group.files().stream().allMatch(file -> isWhole(file) && !file.wasDamaged())) {
           unrestorable(manifest, "has a damaged index of " + group.name());
         }
-        if (manifest.version() == Manifest.VERSION_ROTATING) {
+        if (manifest.wasRotating()) {
           report.accept(
               "%s was made during a rotation of the root key, so the rows of %s are not authenticated"
                   .formatted(backup, group.name()));

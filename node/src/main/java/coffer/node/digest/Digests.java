@@ -4,6 +4,7 @@ import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
 import coffer.node.folder.mirror.Home;
 import coffer.node.index.RowContents;
+import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.storage.disk.BlobContents;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
  * The contents of a stopped node's data folder as text, to compare replicas between nodes:
  *
  * <pre>
- * rows GROUP APPLIED SHA256    all rows of an index group, region or zone
+ * rows GROUP APPLIED SHA256    all rows of an index group: region, objects or zone
  * refers GROUP BLOB            a blob that an object or upload refers to
  * run BLOB CHUNKS SHA256       a local replica; 0 chunks if incomplete
  * run SHARD CELLS SHA256 FOLD  a shard; see {@link BlobContents}
@@ -49,7 +50,7 @@ public final class Digests {
   }
 
   private static void printRows(Path home, PrintStream out) {
-    for (var group : new String[] {"region", "zone"}) {
+    for (var group : List.of("region", GroupDirectory.OBJECTS, "zone")) {
       var folder = home.resolve("index").resolve(group);
       if (Files.isDirectory(folder)) {
         var rows = RowContents.visit(folder, blob -> out.println("refers " + group + " " + blob));

@@ -13,9 +13,11 @@ import coffer.node.index.row.ObjectRow;
 import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.node.peer.placement.BucketHome;
 import coffer.node.runtime.rocksdb.ManifestFile;
 import coffer.node.runtime.rocksdb.RowFiles;
 import coffer.store.bucket.Bucket;
+import coffer.store.bucket.BucketKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -23,10 +25,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** The part of the index that saves a group's rows, and writes saved rows. */
 public final class IndexBackup {
+  /** See {@link RestoreDecision#MARK}. */
+  public static final String RESTORE_MARK = RestoreDecision.MARK;
+
   /** The rows of the key ring that are written without any client. */
   private static final Set<String> WRITTEN_WHEN_IDLE = Set.of(KeyUseTable.START, LastBackup.ROW);
 
@@ -66,6 +72,11 @@ public final class IndexBackup {
     if (ManifestFile.isIntact(folder)) {
       VitalRows.addTo(folder);
     }
+  }
+
+  /** As {@link IndexNode#caughtUp}, for one group. */
+  public CompletionStage<Void> caughtUp(String group) {
+    return RowCatchUp.of(Map.of(group, of(group)), calls);
   }
 
   /** Reports a damaged file, and returns whether the rows will be replaced from another node. */
@@ -110,28 +121,43 @@ public final class IndexBackup {
    * Authenticates rows of a backup and writes them to a group.
    *
    * @param from the group that they were saved from
-   * @param to the group that gets them, for another zone's buckets that of the only node
+   * @param to the group that gets them: the one that takes new buckets of their kind, or for
+   *     another zone's buckets that of the only node. The region's key ring always goes to the
+   *     region
    * @param unbound whether rows without a code are accepted, see {@link #unbound}
    * @param encoded a batch of {@link SavedIndex}
    * @return number of rows left out, since they were changed on the disk
    */
   public CompletionStage<Integer> restore(String from, String to, boolean unbound, byte[] encoded) {
     var bindings = bound.bindings(from);
+    boolean leavesRegion = from.equals(BucketGroups.REGION) && !to.equals(from);
+    var keyRing = new RowChanges();
     var restored = new RowChanges();
     int refused = 0;
     for (var row : RowChanges.decode(encoded).rows().entrySet()) {
       var key = row.getKey();
       var value = open(bindings, unbound, key, row.getValue().orElseThrow());
-      if (value.isPresent()) {
-        restored.put(key, from.equals(to) ? value.get() : moved(key, value.get(), to));
-      } else {
+      if (value.isEmpty()) {
         refused++;
+      } else if (leavesRegion && key[0] == RowKeys.KEY_RING) {
+        keyRing.put(key, value.get());
+      } else {
+        restored.put(key, from.equals(to) ? value.get() : moved(key, value.get(), to));
       }
     }
     int left = refused;
+    // The keys go first, so that no bucket appears without them.
+    var keysWritten =
+        keyRing.isEmpty()
+            ? CompletableFuture.<Void>completedStage(null)
+            : write(BucketGroups.REGION, keyRing);
+    return keysWritten.thenCompose(_ -> write(to, restored)).thenApply(_ -> left);
+  }
+
+  private CompletionStage<Void> write(String group, RowChanges rows) {
     return calls
-        .call(to, new IndexCall.Restore(restored.encode()), IndexReply.Done.class)
-        .thenApply(done -> left);
+        .call(group, new IndexCall.Restore(rows.encode()), IndexReply.Done.class)
+        .thenAccept(_ -> {});
   }
 
   /**
@@ -154,9 +180,7 @@ public final class IndexBackup {
                   markers.put(
                       RowKeys.version(bucketId, key, marker.version().order()), marker.encode()));
     }
-    return calls
-        .call(to, new IndexCall.Restore(markers.encode()), IndexReply.Done.class)
-        .thenAccept(done -> {});
+    return write(to, markers);
   }
 
   /**
@@ -193,13 +217,16 @@ public final class IndexBackup {
     return Optional.empty();
   }
 
-  /** A directory bucket keeps its name, and gets the zone that has it from now on. */
+  /** A bucket keeps its name and id, and gets the zone or group that has it from now on. */
   private static byte[] moved(byte[] key, byte[] value, String to) {
     if (key[0] != RowKeys.BUCKET) {
       return value;
     }
     var name = RowKeys.nameIn(key);
     var bucket = BucketCodec.decode(name, value);
+    if (bucket.kind() == BucketKind.GENERAL_PURPOSE) {
+      return BucketCodec.encode(BucketHome.in(to, bucket));
+    }
     return BucketCodec.encode(
         new Bucket(
             bucket.name(),

@@ -1,21 +1,32 @@
 package coffer.node.backup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.backup.format.Manifest;
+import coffer.node.backup.place.FolderPlace;
+import coffer.node.backup.service.NodeCall;
 import coffer.node.peer.placement.Scope;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class SavedGroupsTest {
+  private static final Manifest.Group OBJECTS = new Manifest.Group("objects", List.of(), "region");
+
   private static Manifest withGroups(String... names) {
-    var groups = Stream.of(names).map(name -> new Manifest.Group(name, List.of())).toList();
+    return with(Stream.of(names).map(name -> new Manifest.Group(name, List.of())).toList(), false);
+  }
+
+  private static Manifest with(List<Manifest.Group> groups, boolean rotating) {
     return new Manifest(
-        Manifest.VERSION,
+        Manifest.versionOf(groups, rotating),
         "b1",
         "",
         "c",
@@ -32,14 +43,47 @@ final class SavedGroupsTest {
   }
 
   @Test
+  void manifestKeepsTheScopeOfGroupThatIsNotNamedLikeIt(@TempDir Path folder) throws IOException {
+    var place = new FolderPlace(folder);
+    with(List.of(OBJECTS), true).write(place, _ -> "seal");
+
+    var read = Manifest.of(place, "b1");
+    assertEquals(new Scope.Region(), SavedGroups.directory(read).groups().getFirst().scope());
+    assertTrue(read.wasRotating());
+  }
+
+  /** Earlier releases read up to version 2. */
+  @Test
+  void onlyBackupWithSuchGroupIsClosedToEarlierReleases() {
+    var plain = withGroups("zone/a", "region").groups();
+    assertEquals(1, Manifest.versionOf(plain, false));
+    assertEquals(2, Manifest.versionOf(plain, true));
+    assertEquals(3, Manifest.versionOf(List.of(OBJECTS), false));
+    assertFalse(with(List.of(OBJECTS), false).wasRotating());
+  }
+
+  @Test
+  void backupFailsWithoutGroupThatTheSavedRegionLists() throws IOException {
+    var region = new NodeCall.Frozen(List.of(), null, Map.of("objects", "region"));
+    Backup.requireAllGroups(List.of("objects", "zone/a", "region"), region);
+    assertEquals(
+        "the group objects was added to the index as the backup began: start it again",
+        assertThrows(
+                IOException.class,
+                () -> Backup.requireAllGroups(List.of("zone/a", "region"), region))
+            .getMessage());
+    Backup.requireAllGroups(
+        List.of("region"), NodeCall.JSON.readValue("{\"files\":[]}", NodeCall.Frozen.class));
+  }
+
+  @Test
   void groupOfAnUnknownScopeIsRefusedByName() throws IOException {
     assertEquals(
         new Scope.Zone("a"),
         SavedGroups.directory(withGroups("zone/a", "region")).scopeOf("zone/a"));
     assertEquals(
-        "backup b1 has the group objects, which this release cannot restore",
-        assertThrows(
-                IOException.class, () -> SavedGroups.directory(withGroups("objects", "region")))
+        "backup b1 has the group other, which this release cannot restore",
+        assertThrows(IOException.class, () -> SavedGroups.directory(withGroups("other", "region")))
             .getMessage());
   }
 }

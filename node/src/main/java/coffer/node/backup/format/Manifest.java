@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The file {@code backups/<id>} has two lines: this record as JSON, then the SHA-256 of that
  * line and its seal, an HMAC under the root key, both in hex. Unknown members are ignored.
  *
- * @param version {@value #VERSION} or {@value #VERSION_ROTATING}; a higher one is refused
+ * @param version see {@link #versionOf}; a higher one is refused
  * @param id sorts by time
  * @param zone the zone of the node that was asked
  * @param unbound whether rows may lack an authentication code, as in the folder of an older release
@@ -57,9 +57,17 @@ public record Manifest(
   public static final int VERSION = 1;
 
   /** Of a backup with rows under earlier root keys, which earlier releases would leave out. */
-  public static final int VERSION_ROTATING = 2;
+  private static final int VERSION_ROTATING = 2;
 
-  /** The name of the group that has the keys and the general purpose buckets. */
+  /**
+   * Of a backup with a group that is not named like its scope, which earlier releases would take
+   * for that of a zone.
+   */
+  private static final int VERSION_GROUPS = 3;
+
+  private static final int VERSION_GROUPS_ROTATING = 4;
+
+  /** The name of the group that has the keys. */
   public static final String REGION = "region";
 
   public static final String FOLDER = "backups";
@@ -70,8 +78,16 @@ public record Manifest(
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .setDefaultPropertyInclusion(JsonInclude.Include.NON_NULL);
 
-  /** The saved files of an index group. */
-  public record Group(String name, List<StoredFile> files) {}
+  /**
+   * The saved files of an index group.
+   *
+   * @param scope the id of the scope in which its blobs are placed; null if that is its name
+   */
+  public record Group(String name, List<StoredFile> files, @Nullable String scope) {
+    public Group(String name, List<StoredFile> files) {
+      this(name, files, null);
+    }
+  }
 
   /**
    * A file of a group.
@@ -139,6 +155,19 @@ public record Manifest(
     public static PlaceNotes<Unrestorable> in(BackupPlace place) {
       return new PlaceNotes<>(place, "unrestorable", Unrestorable.class);
     }
+  }
+
+  /** The lowest version whose readers can restore such a backup. */
+  public static int versionOf(List<Group> groups, boolean rotating) {
+    if (groups.stream().anyMatch(group -> group.scope != null)) {
+      return rotating ? VERSION_GROUPS_ROTATING : VERSION_GROUPS;
+    }
+    return rotating ? VERSION_ROTATING : VERSION;
+  }
+
+  /** Whether it was made during a rotation, so that rows may be under earlier root keys. */
+  public boolean wasRotating() {
+    return version == VERSION_ROTATING || version == VERSION_GROUPS_ROTATING;
   }
 
   /** The name of the root key that the backup needs. */
@@ -233,14 +262,14 @@ public record Manifest(
       throw new IOException("the manifest of backup " + id + " is damaged");
     }
     var version = JSON.readTree(lines[0]).path("version").asInt();
-    if (version != VERSION && version != VERSION_ROTATING) {
+    if (version < VERSION || version > VERSION_GROUPS_ROTATING) {
       throw new IOException(
           "backup "
               + id
               + " has version "
               + version
               + ", and this release reads up to version "
-              + VERSION_ROTATING
+              + VERSION_GROUPS_ROTATING
               + ": use a later release");
     }
     return new Sealed(JSON.readValue(lines[0], Manifest.class), codes[0], codes[1]);

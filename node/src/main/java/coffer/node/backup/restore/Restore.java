@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -143,7 +144,9 @@ public final class Restore {
       var targets = targets(manifest, about);
       var begun = findBegun(node);
       if (begun.isEmpty()) {
-        requireEmpty(node, targets.values(), data);
+        var groups = new LinkedHashSet<>(targets.values());
+        groups.add(Manifest.REGION);
+        requireEmpty(node, groups, data);
       } else if (!begun.get().backup().equals(id)) {
         throw new IOException(
             "the restore of backup "
@@ -181,7 +184,7 @@ public final class Restore {
           "backup %s was made with a different root key than that of %s: it needs %s, and that has %s; nothing was written"
               .formatted(id, data, manifest.fingerprint(), RootKey.fingerprint(about.rootKey())));
     }
-    if (manifest.version() == Manifest.VERSION_ROTATING && !about.rotated()) {
+    if (manifest.wasRotating() && !about.rotated()) {
       throw new IOException(
           ("backup %s was made during a rotation, and needs the earlier root keys too: make the"
                   + " first folder with coffer restore --keys-only; nothing was written")
@@ -215,14 +218,19 @@ public final class Restore {
     }
   }
 
-  /** The group that gets the rows of each saved one. */
+  /**
+   * The group that gets the buckets of each saved one. All general purpose buckets go where new
+   * ones would, whichever group had them.
+   */
   private static Map<String, String> targets(Manifest manifest, Description about)
       throws IOException {
     var targets = new LinkedHashMap<String, String>();
     // The region first, since it has the keys.
-    targets.put(Manifest.REGION, Manifest.REGION);
+    var general = about.groupOf(new Scope.Region()).orElse(Manifest.REGION);
+    targets.put(Manifest.REGION, general);
     for (var group : SavedGroups.directory(manifest).groups()) {
-      if (group.name().equals(Manifest.REGION)) {
+      if (group.scope() instanceof Scope.Region) {
+        targets.put(group.name(), general);
         continue;
       }
       var target = about.groupOf(about.alone() ? new Scope.Zone(about.zone()) : group.scope());

@@ -9,6 +9,7 @@ import coffer.node.index.SavedIndex;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.level.FeatureLevel;
+import coffer.node.peer.placement.ChosenGroup;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Placement;
@@ -26,8 +27,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Carries out {@link NodeCall}s on a node. Calls about a group that another zone has are passed on
- * to a node there. Blocks.
+ * Carries out {@link NodeCall}s on a node. Calls about a group of which it has no replica are
+ * passed on to a node that has one. Blocks.
  */
 final class BackupCalls {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -112,10 +113,19 @@ final class BackupCalls {
       }
       case NodeCall.Freeze(var job, var group) when isHere(group) -> {
         hold.renew(job);
-        awaitIndex();
+        try {
+          await(node.index().backup().caughtUp(group));
+        } catch (IOException behind) {
+          // A node that has just got the role may take hours to fetch the rows.
+          if (forwarded || !groups.otherGroups().containsKey(group)) {
+            throw behind;
+          }
+          yield groups.forward(received, job, group);
+        }
         try {
           yield NodeCall.JSON.writeValueAsBytes(
-              new NodeCall.Frozen(frozen.freeze(job, group), secrets.recognition()));
+              new NodeCall.Frozen(
+                  frozen.freeze(job, group), secrets.recognition(), groups.otherGroups()));
         } catch (IOException failed) {
           // The flush before the checkpoint can start a compaction, which may be the first to meet
           // damage.
@@ -132,7 +142,8 @@ final class BackupCalls {
           frozen.read(job, group, name, offset, length);
       case NodeCall.ReportDamage damage when isSavedHere(damage.job(), damage.group()) ->
           NodeCall.JSON.writeValueAsBytes(replace(damage));
-      case NodeCall.ReportDamage damage -> groups.forward(received, damage.job(), damage.group());
+      case NodeCall.ReportDamage damage ->
+          passOn(received, forwarded, damage.job(), damage.group());
       case NodeCall.Succeeded(var backup) -> {
         backup.save(node.index().keyRing());
         yield NOTHING;
@@ -154,13 +165,18 @@ final class BackupCalls {
         if (!mark.admits(progress, node.index().backup().isEmpty(Manifest.REGION))) {
           throw new IOException(OVERTAKEN);
         }
+        if (mark.read().isEmpty() && isChoosingIndexNodes()) {
+          throw new IOException(
+              "the index nodes are not ready yet: see coffer index status, and repeat the restore"
+                  + " when they are; nothing was written");
+        }
         yield changed(mark.write(progress));
       }
       case NodeCall.EndRestore() -> changed(mark.remove());
-      case NodeCall.Freeze(var job, var group) -> groups.forward(received, job, group);
-      case NodeCall.ListBlobs list -> groups.forward(received, list.job(), list.group());
-      case NodeCall.ReadFile read -> groups.forward(received, read.job(), read.group());
-      case NodeCall.IsEmpty(var group) -> groups.forward(received, "", group);
+      case NodeCall.Freeze(var job, var group) -> passOn(received, forwarded, job, group);
+      case NodeCall.ListBlobs list -> passOn(received, forwarded, list.job(), list.group());
+      case NodeCall.ReadFile read -> passOn(received, forwarded, read.job(), read.group());
+      case NodeCall.IsEmpty(var group) -> passOn(received, forwarded, "", group);
       case NodeCall.ReadChunks(var group, var wanted) -> chunks.read(groups.scope(group), wanted);
       case NodeCall.FindBlobs(var group, var blobs) -> search.find(groups.scope(group), blobs);
       case NodeCall.FileKey(var stored, var rootKey) -> secrets.of(rootKey).fileKey(stored);
@@ -172,8 +188,9 @@ final class BackupCalls {
         if (!ofNames) {
           requireDataTaken();
         }
+        groups.requireOpen(to);
         var refused = refused(node.index().backup().restore(from, to, unbound, rows));
-        if (ofNames && to.equals(Manifest.REGION)) {
+        if (ofNames && groups.scope(to) instanceof Scope.Region) {
           new RestoredRules(node.index()).mark(SavedIndex.bucketsIn(rows));
         }
         yield refused;
@@ -193,7 +210,7 @@ final class BackupCalls {
         yield NodeCall.JSON.writeValueAsBytes(
             objects(from).plan(target, ids, call.bytes(), buckets.keys()));
       }
-      case NodeCall.PlanObjects plan -> groups.forward(received, "", plan.target().group());
+      case NodeCall.PlanObjects plan -> passOn(received, forwarded, "", plan.target().group());
       case NodeCall.WriteObjects(var from, var target, var ids) ->
           refused(objects(from).write(target, ids, call.bytes()));
       case NodeCall.WriteChunks(var group, var written) -> {
@@ -202,6 +219,15 @@ final class BackupCalls {
         yield NOTHING;
       }
     };
+  }
+
+  /** Only once, since two nodes that are about to get a replica would call each other for ever. */
+  private byte[] passOn(byte[] call, boolean forwarded, String job, String group)
+      throws IOException {
+    if (forwarded) {
+      throw new IOException("this node has no replica of " + group);
+    }
+    return groups.forward(call, job, group);
   }
 
   private NodeCall.Replacement replace(NodeCall.ReportDamage damage) throws IOException {
@@ -228,6 +254,10 @@ final class BackupCalls {
     return PieceId.isSmall(blob)
         ? !level.reached(FeatureLevel.JOBS)
         : blob.startsWith(UNCODED) && !level.reached(FeatureLevel.PARTITIONS);
+  }
+
+  private boolean isChoosingIndexNodes() {
+    return !node.index().chosenGroups().groups().stream().allMatch(ChosenGroup::isReady);
   }
 
   private void requireDataTaken() throws IOException {
@@ -260,7 +290,8 @@ final class BackupCalls {
         node.rootKey().rotation().stage() != Rotation.Stage.DONE,
         true,
         storage(search.view().map()),
-        true);
+        true,
+        groups.otherGroups());
   }
 
   /** How the blobs of general purpose buckets are stored. */
@@ -277,8 +308,12 @@ final class BackupCalls {
   }
 
   private void awaitIndex() throws IOException {
+    await(node.index().caughtUp());
+  }
+
+  private static void await(CompletionStage<Void> caughtUp) throws IOException {
     try {
-      done(node.index().caughtUp(), "no answer");
+      done(caughtUp, "no answer");
     } catch (IOException | RuntimeException leaderless) {
       throw new IOException("a group of the index has no quorum: " + WAY_OUT, leaderless);
     }

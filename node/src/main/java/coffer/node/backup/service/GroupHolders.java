@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** The groups that a backup must cover, and the calls to the other nodes that hold them. */
 final class GroupHolders {
@@ -41,6 +42,13 @@ final class GroupHolders {
         .toList();
   }
 
+  /** The ids of the scopes of the groups that are not named like them. */
+  Map<String, String> otherGroups() {
+    return directory.get().groups().stream()
+        .filter(group -> !group.name().equals(group.scope().id()))
+        .collect(Collectors.toMap(Group::name, group -> group.scope().id()));
+  }
+
   /** Where the blobs of a group are placed. */
   Scope scope(String group) throws IOException {
     return directory
@@ -48,6 +56,15 @@ final class GroupHolders {
         .find(group)
         .orElseThrow(() -> new IOException("this store has no group " + group))
         .scope();
+  }
+
+  /** Refuses the rows of a whole store for a group that takes no new buckets. */
+  void requireOpen(String group) throws IOException {
+    if (group.equals(new Scope.Region().id())
+        && directory.get().find(GroupDirectory.OBJECTS).isPresent()) {
+      throw new IOException(
+          "the cluster has index nodes now: repeat the restore, with the command of this release");
+    }
   }
 
   /** Whether another node has saved the group for the job. */

@@ -3,7 +3,6 @@ package coffer.node.backup.service;
 import coffer.node.index.LastBackup;
 import coffer.node.index.NewIds;
 import coffer.node.index.ObjectRestore.Target;
-import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.Scope;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -177,6 +176,7 @@ public sealed interface NodeCall {
    * The bucket that gets objects.
    *
    * @param id null while there is none
+   * @param group has its rows; while there is none, a group of the scope that its blobs will have
    * @param expiring whether it has lifecycle rules
    * @param copies whether its blobs get ids that keep them from being coded
    */
@@ -206,6 +206,7 @@ public sealed interface NodeCall {
    * @param checksIndex whether it knows {@link ReportDamage} and the other calls of release 0.5.0
    * @param findsBlobs whether it knows {@link FindBlobs}; absent from earlier releases
    * @param storage how it stores blobs, for example {@code 3 copies}; absent from earlier releases
+   * @param otherGroups the ids of the scopes of the groups that are not named like them
    */
   record Description(
       String cluster,
@@ -221,7 +222,14 @@ public sealed interface NodeCall {
       boolean rotating,
       boolean findsBlobs,
       @Nullable String storage,
-      boolean checksIndex) {
+      boolean checksIndex,
+      Map<String, String> otherGroups) {
+
+    public Description {
+      // Earlier releases send none.
+      otherGroups = otherGroups == null ? Map.of() : Map.copyOf(otherGroups);
+    }
+
     /** Whether the node has that root key, as the present one or an earlier one. */
     public boolean has(String key) {
       return rootKey.equals(key) || (earlierRootKeys != null && earlierRootKeys.contains(key));
@@ -229,8 +237,8 @@ public sealed interface NodeCall {
 
     /** The name of the group that takes new buckets of the scope; empty if it has no node. */
     public Optional<String> groupOf(Scope scope) {
-      return GroupDirectory.ofNames(groups).in(scope).stream()
-          .map(GroupDirectory.Group::name)
+      return groups.stream()
+          .filter(group -> otherGroups.getOrDefault(group, group).equals(scope.id()))
           .findFirst();
     }
 
@@ -243,8 +251,14 @@ public sealed interface NodeCall {
    * The saved files of a group.
    *
    * @param rootKey that of the codes of its rows; absent from earlier releases
+   * @param otherGroups as in a {@link Description}, once the files were saved
    */
-  record Frozen(List<SavedFile> files, @Nullable String rootKey) {}
+  record Frozen(List<SavedFile> files, @Nullable String rootKey, Map<String, String> otherGroups) {
+    public Frozen {
+      // Earlier releases send none.
+      otherGroups = otherGroups == null ? Map.of() : Map.copyOf(otherGroups);
+    }
+  }
 
   /**
    * A saved file.

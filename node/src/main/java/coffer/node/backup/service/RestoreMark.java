@@ -3,6 +3,7 @@ package coffer.node.backup.service;
 import coffer.kms.ring.KeyRing;
 import coffer.kms.ring.KeyRing.Row;
 import coffer.kms.ring.KeyRing.Write;
+import coffer.node.index.IndexBackup;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RestoreMark {
   /** The only row of the key ring that is no key and no identity. */
-  public static final String ROW = "restore";
+  public static final String ROW = IndexBackup.RESTORE_MARK;
 
   private final KeyRing ring;
 

@@ -9,6 +9,7 @@ import coffer.node.index.IndexNode;
 import coffer.node.index.KeyRestore;
 import coffer.node.index.salvage.LostAndFound;
 import coffer.node.peer.level.FeatureLevel;
+import coffer.node.peer.placement.BucketHome;
 import coffer.node.peer.placement.Scope;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketNames;
@@ -44,11 +45,17 @@ record RestoredBuckets(IndexNode index) {
     var present = BackupCalls.done(buckets.findBucket(call.name()), "the index does not answer");
     if (present.isEmpty() && call.create()) {
       BackupCalls.done(buckets.requireSupport(made), "a node does not answer");
-      present = BackupCalls.done(buckets.createBucket(made), "the bucket was not created");
-      if (present.isEmpty()) {
+      var stored =
+          BackupCalls.done(buckets.createBucket(made), "the bucket was not created").orElse(made);
+      if (stored.id().equals(made.id())) {
         return new FoundBucket(
-            made.id(), Scope.of(made).id(), true, made.lifecycle().isPresent(), keepsCopies(made));
+            made.id(),
+            BucketHome.group(stored),
+            true,
+            made.lifecycle().isPresent(),
+            keepsCopies(made));
       }
+      present = Optional.of(stored);
     }
     if (present.filter(bucket -> !bucket.account().equals(saved.account())).isPresent()) {
       throw new IOException(
@@ -57,7 +64,7 @@ record RestoredBuckets(IndexNode index) {
     var bucket = present.orElse(made);
     return new FoundBucket(
         present.map(Bucket::id).orElse(null),
-        Scope.of(bucket).id(),
+        present.map(BucketHome::group).orElseGet(() -> Scope.of(made).id()),
         false,
         bucket.lifecycle().isPresent(),
         keepsCopies(bucket));
@@ -67,7 +74,7 @@ record RestoredBuckets(IndexNode index) {
   String adopt(NodeCall.AdoptObjects call, NodeSettings settings) throws IOException {
     var bucket =
         new LostAndFound(settings.account(), settings.region(), Instant.ofEpochMilli(call.millis()))
-            .bucket(call.group(), call.bucketId());
+            .bucket(index.directory().scopeOf(call.group()).id(), call.bucketId());
     BackupCalls.done(index.index().createBucket(bucket), "the bucket was not created");
     return bucket.name();
   }

@@ -29,8 +29,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The search for unreadable objects in the whole store. The directory buckets of another zone are
- * left to a node there, which is asked at {@link #PATH}, followed by the question in base64url.
+ * The search for unreadable objects in the whole store. A group of which this node has no replica
+ * is left to a node that has one. That is asked at {@link #PATH}, followed by the question in
+ * base64url and, unless the group is that of its zone, by a slash and the group's name.
  */
 public final class StoreCheck implements PeerHandler {
   /** The prefix of calls between nodes. */
@@ -54,7 +55,7 @@ public final class StoreCheck implements PeerHandler {
   public record Peers(PeerCalls calls, Supplier<CompletionStage<Void>> barrier) {}
 
   /**
-   * @param groups this node's: the region, then its zone
+   * @param groups this node's, that of its zone last
    * @param keyGone whether the key material that opens a sealed key has been deleted
    */
   public StoreCheck(
@@ -84,14 +85,22 @@ public final class StoreCheck implements PeerHandler {
     for (var group : members.map().directory().placingOn(members.self())) {
       if (concerns(question, group.scope())
           && groups.stream().noneMatch(rows -> rows.group().equals(group.name()))) {
-        sink.accept(
-            new CheckEvent.Gap(
-                "this node has no replica of " + group.name() + "; run the check on one that has"));
+        there(
+            members.all().stream().filter(group::isHeldBy).filter(this::isOther).toList(),
+            path(question) + "/" + group.name(),
+            "the buckets of the group " + group.name(),
+            "no node with a current replica answers",
+            sink);
       }
     }
     for (var zone : members.all().stream().map(Member::zone).distinct().sorted().toList()) {
       if (!zone.equals(members.self().zone()) && concerns(question, new Scope.Zone(zone))) {
-        there(zone, question, sink);
+        there(
+            members.ofZone(zone),
+            path(question),
+            "the directory buckets of zone " + zone,
+            "no node of this release answers there",
+            sink);
       }
     }
   }
@@ -154,12 +163,25 @@ public final class StoreCheck implements PeerHandler {
     }
   }
 
-  private void there(String zone, Question.Check question, CheckEvent.Sink sink)
-      throws IOException {
+  private boolean isOther(Member node) {
+    return !node.nodeId().equals(members.self().nodeId());
+  }
+
+  private static String path(Question.Check question) {
     var json = StatusPage.json(question).getBytes(StandardCharsets.UTF_8);
-    var path = PATH + Base64.getUrlEncoder().withoutPadding().encodeToString(json);
-    var reason = "no node of this release answers there";
-    for (var node : members.ofZone(zone)) {
+    return PATH + Base64.getUrlEncoder().withoutPadding().encodeToString(json);
+  }
+
+  /**
+   * Has the first of the nodes that accepts the call do the check.
+   *
+   * @param silence the reason for the gap if none does
+   */
+  private void there(
+      List<Member> nodes, String path, String subject, String silence, CheckEvent.Sink sink)
+      throws IOException {
+    var reason = silence;
+    for (var node : nodes) {
       InputStream answer;
       try {
         answer = peers.orElseThrow().calls().open(node, path, TIMEOUT);
@@ -175,26 +197,48 @@ public final class StoreCheck implements PeerHandler {
         break;
       }
     }
-    sink.accept(
-        new CheckEvent.Gap("cannot check the directory buckets of zone " + zone + ": " + reason));
+    sink.accept(new CheckEvent.Gap("cannot check " + subject + ": " + reason));
   }
 
-  /** Checks this node's zone for a node of another. */
+  /** Checks one of this node's groups for a node that has no replica of it. */
   @Override
   public CompletionStage<Answer> handle(Call call) {
     try {
-      var question = StatusPage.parse(Base64.getUrlDecoder().decode(call.path()), Question.class);
+      var words = call.path().split("/", 2);
+      var question = StatusPage.parse(Base64.getUrlDecoder().decode(words[0]), Question.class);
       if (question instanceof Question.Check check) {
-        return CompletableFuture.completedStage(
-            new Answer.Streamed(
-                out -> {
-                  here(List.of(groups.getLast()), check, event -> JsonLines.write(out, event));
-                  JsonLines.write(out, new CheckEvent.End());
-                }));
+        return words.length == 1
+            ? CompletableFuture.completedStage(answer(groups.getLast(), check))
+            : answerIfCurrent(words[1], check);
       }
       return CompletableFuture.completedStage(new Answer.Refused(400, "not a check"));
     } catch (IllegalArgumentException malformed) {
       return CompletableFuture.completedStage(new Answer.Refused(400, "malformed"));
     }
+  }
+
+  /** A node that has just got the role refuses, so that one with all rows is asked. */
+  private CompletionStage<Answer> answerIfCurrent(String group, Question.Check check) {
+    var held = groups.stream().filter(rows -> rows.group().equals(group)).findFirst();
+    if (held.isEmpty() || peers.isEmpty()) {
+      return CompletableFuture.completedStage(new Answer.Refused(404, "no such replica"));
+    }
+    return peers
+        .get()
+        .barrier()
+        .get()
+        .handle(
+            (_, behind) ->
+                behind == null
+                    ? answer(held.get(), check)
+                    : new Answer.Refused(503, "the replica is not current"));
+  }
+
+  private Answer answer(GroupRows rows, Question.Check check) {
+    return new Answer.Streamed(
+        out -> {
+          here(List.of(rows), check, event -> JsonLines.write(out, event));
+          JsonLines.write(out, new CheckEvent.End());
+        });
   }
 }

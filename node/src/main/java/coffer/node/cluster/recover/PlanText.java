@@ -2,6 +2,7 @@ package coffer.node.cluster.recover;
 
 import coffer.node.cluster.recover.RecoveryPlan.LostGroup;
 import coffer.node.peer.Member;
+import coffer.node.peer.placement.Scope;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,8 +17,7 @@ final class PlanText {
       lines.add("  " + node(survivor.self()));
       for (var replica : survivor.replicas()) {
         var log = replica.log();
-        boolean votes =
-            log.voters().stream().anyMatch(ids -> ids.contains(survivor.self().raftPeer()));
+        boolean votes = survivor.votesIn(replica.group());
         lines.add(
             "    %-20s %-8s  log up to entry %d of term %d, applied up to %d"
                 .formatted(
@@ -45,7 +45,8 @@ final class PlanText {
     }
     plan.removed().forEach(member -> lines.add("  remove and fence " + name(member)));
     lines.add("What may be lost:");
-    plan.lost().forEach(group -> lines.add("  " + loss(group)));
+    plan.lost()
+        .forEach(group -> lines.add("  " + loss(group, plan.directory().scopeOf(group.name()))));
     for (var zone : plan.silentZones()) {
       if (plan.removed().stream().anyMatch(member -> member.zone().equals(zone))) {
         lines.add("  ALL directory buckets of " + zone + ", since none of its nodes answers");
@@ -64,7 +65,25 @@ final class PlanText {
     return lines;
   }
 
-  private static String loss(LostGroup group) {
+  /** Why nothing can be recovered while no survivor has the rows of a group. */
+  static String refusal(RecoveryPlan plan, Survivor.Chosen group) {
+    var silent =
+        plan.silent().stream()
+            .filter(member -> group.holders().contains(member.nodeId()))
+            .map(PlanText::name)
+            .toList();
+    return ("no survivor has the index of the group %s, and the blobs on the other nodes cannot be"
+            + " read without it. %s: see \"Restore into a cluster\" in docs/operate/backup.md;"
+            + " nothing was changed")
+        .formatted(
+            group.group(),
+            silent.isEmpty()
+                ? "Restore a backup into a new cluster"
+                : "Start %s and run coffer recover again, or else restore a backup into a new cluster"
+                    .formatted(String.join(" or ", silent)));
+  }
+
+  private static String loss(LostGroup group, Scope scope) {
     if (group.empty()) {
       return "ALL directory buckets of " + group.name() + ", since no survivor has its index";
     }
@@ -74,7 +93,9 @@ final class PlanText {
             group.source().log(group.name()).last().index(),
             group.name().equals(RecoveryPlan.REGION)
                 ? "general purpose buckets, KMS keys, users and policies"
-                : "its directory buckets");
+                : scope instanceof Scope.Zone
+                    ? "its directory buckets"
+                    : "its general purpose buckets");
   }
 
   private static String node(Member member) {

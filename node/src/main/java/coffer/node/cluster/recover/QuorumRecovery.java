@@ -56,6 +56,9 @@ final class QuorumRecovery {
             .formatted(patience.toSeconds()));
     var plan = plan(nodeId, patience, found -> found.silent().isEmpty());
     PlanText.holdings(plan).forEach(operator::tell);
+    if (!plan.gone().isEmpty()) {
+      throw new StartException(PlanText.refusal(plan, plan.gone().getFirst()));
+    }
     if (plan.lost().isEmpty()) {
       requireNoSilentZone(plan);
       operator.tell("coffer: every group has its quorum; there is nothing to recover");

@@ -6,6 +6,7 @@ import coffer.node.index.IndexNode;
 import coffer.node.index.log.LogMembers;
 import coffer.node.index.log.raft.ForcedQuorum;
 import coffer.node.peer.PeerHandler;
+import coffer.node.peer.placement.ChosenGroup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -98,7 +99,12 @@ public final class RecoveryHandler implements PeerHandler {
                       each.group(), leads, tail, log.doubts().rolledBack().contains(self));
                 })
             .toList();
-    return new Survivor(members.self(), members.all(), replicas, fence.ids());
+    var chosen =
+        index.chosenGroups().groups().stream()
+            .filter(ChosenGroup::isReady)
+            .map(Survivor.Chosen::of)
+            .toList();
+    return new Survivor(members.self(), members.all(), replicas, fence.ids(), chosen);
   }
 
   private Answer form(List<NewQuorum> quorums) throws IOException {

@@ -5,6 +5,7 @@ import coffer.node.index.log.VoterTerm;
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.Scope;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -18,7 +19,7 @@ import java.util.stream.Collectors;
  *
  * @param silent the members that do not answer
  * @param lost the groups without a quorum that have a survivor
- * @param directory the groups of all known members
+ * @param directory the groups of all known members, and those on chosen nodes
  */
 record RecoveryPlan(
     List<Survivor> survivors, List<Member> silent, List<LostGroup> lost, GroupDirectory directory) {
@@ -51,7 +52,11 @@ record RecoveryPlan(
    */
   static RecoveryPlan of(List<Survivor> survivors, Collection<Member> known) {
     var ids = survivors.stream().map(each -> each.self().nodeId()).collect(Collectors.toSet());
-    var directory = GroupDirectory.of(known);
+    var groups = new ArrayList<>(GroupDirectory.of(known).groups());
+    for (var group : chosen(survivors)) {
+      groups.add(new GroupDirectory.Group(group.group(), new Scope.Region(), group.holders()));
+    }
+    var directory = new GroupDirectory(groups);
     var lost =
         directory.groups().stream()
             .map(GroupDirectory.Group::name)
@@ -61,8 +66,21 @@ record RecoveryPlan(
     return new RecoveryPlan(List.copyOf(survivors), silent, lost, directory);
   }
 
+  /** By the newest rows of the region, since older ones may name a node that has lost the role. */
+  private static List<Survivor.Chosen> chosen(List<Survivor> survivors) {
+    return survivors.stream()
+        .max(Comparator.comparingLong(each -> each.log(REGION).applied().index()))
+        .map(Survivor::chosen)
+        .orElse(List.of());
+  }
+
   private static Optional<LostGroup> lost(String group, List<Survivor> survivors) {
-    var holders = survivors.stream().filter(each -> each.replica(group).isPresent()).toList();
+    var chosen = chosen(survivors).stream().filter(each -> each.group().equals(group)).toList();
+    var holders =
+        survivors.stream()
+            .filter(each -> each.replica(group).isPresent())
+            .filter(each -> chosen.stream().noneMatch(seats -> seats.isClosingOn(each)))
+            .toList();
     if (holders.isEmpty()) {
       return Optional.empty();
     }
@@ -86,11 +104,13 @@ record RecoveryPlan(
     if (quorum || holders.stream().anyMatch(each -> each.replica(group).orElseThrow().leads())) {
       return Optional.empty();
     }
+    // A log that is behind may still list a healthy node that has given up its replica.
+    var alive = survivors.stream().map(each -> each.self().raftPeer()).toList();
     var absent =
         holders.stream()
             .flatMap(each -> each.log(group).voters().stream())
             .flatMap(List::stream)
-            .filter(voter -> !answering.contains(voter))
+            .filter(voter -> !alive.contains(voter))
             .collect(Collectors.toSet());
     return Optional.of(new LostGroup(group, source, holders, absent));
   }
@@ -143,9 +163,18 @@ record RecoveryPlan(
         .toList();
   }
 
+  /** The groups on chosen nodes of which no survivor has the rows. */
+  List<Survivor.Chosen> gone() {
+    return chosen(survivors).stream()
+        .filter(group -> survivors.stream().noneMatch(group::survivesOn))
+        .toList();
+  }
+
   /** Whether both would do the same. */
   boolean equivalent(RecoveryPlan other) {
-    return fenced().equals(other.fenced()) && sources().equals(other.sources());
+    return fenced().equals(other.fenced())
+        && sources().equals(other.sources())
+        && gone().size() == other.gone().size();
   }
 
   private List<String> sources() {

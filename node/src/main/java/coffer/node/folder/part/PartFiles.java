@@ -66,13 +66,23 @@ final class PartFiles {
     return folder.place().flatMap(member -> firstAbsent(data, "tls/ca.pem", "tls/ca.key"));
   }
 
-  /** Each of the two groups has both files; without them a short log would pass for a whole one. */
+  /**
+   * The region and the zone have both files, and so has a third group once it is formed. Without
+   * them a short log would pass for a whole one.
+   */
   private static Optional<String> lackingLog(Path raft) {
     var names = Optional.ofNullable(raft.toFile().list()).map(List::of).orElse(List.of());
     return Stream.of(".formed", ".mark")
         .filter(kind -> names.stream().filter(name -> name.endsWith(kind)).count() < 2)
         .findFirst()
+        .or(() -> Optional.of(".mark").filter(_ -> lacksMark(names)))
         .map(kind -> "file *" + kind + " for one of its groups");
+  }
+
+  private static boolean lacksMark(List<String> names) {
+    return names.stream()
+        .anyMatch(
+            name -> name.endsWith(".formed") && !names.contains(name.replace(".formed", ".mark")));
   }
 
   private static Optional<String> firstAbsent(Path folder, String... files) {

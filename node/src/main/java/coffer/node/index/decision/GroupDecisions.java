@@ -54,6 +54,11 @@ public final class GroupDecisions {
       if (known.isEmpty()) {
         requirePossible(view, group, members);
       }
+      // The rows that are restored so far would be in another group than their buckets.
+      require(
+          !RestoreDecision.isUnfinished(view)
+              || known.filter(old -> old.isReady() == group.isReady()).isPresent(),
+          "A restore into this cluster has to finish first.");
       requireActive(group, known.map(ChosenGroup::chosen).orElse(Set.of()), members);
     }
     var changes =

@@ -18,7 +18,15 @@ import java.util.Optional;
  * already use what it has restored. A pure function.
  */
 public final class RestoreDecision {
+  /** The id of the row of the key ring that is there while a whole store is being restored. */
+  public static final String MARK = "restore";
+
   private RestoreDecision() {}
+
+  /** Whether a whole store is being restored, by the region's rows. */
+  static boolean isUnfinished(IndexView region) {
+    return region.get(RowKeys.keyRing(MARK)).isPresent();
+  }
 
   static Decision<Void> restore(IndexView view, byte[] encoded) {
     if (isOfObjects(encoded)) {
@@ -65,6 +73,11 @@ public final class RestoreDecision {
         && present.isPresent()
         && !BucketCodec.id(present.get()).equals(BucketCodec.id(value))) {
       throw new StoreException(Failure.BUCKET_EXISTS);
+    }
+    if (key[0] == RowKeys.BUCKET && present.isEmpty() && GroupDecisions.objectsAreReady(view)) {
+      throw new StoreException(
+          Failure.INVALID_REQUEST,
+          "The region takes no buckets, since the cluster has index nodes.");
     }
     return present.isEmpty();
   }

@@ -73,18 +73,6 @@ public record GroupDirectory(List<Group> groups) {
     return new GroupDirectory(groups);
   }
 
-  /**
-   * The groups of a backup or of a node's description, which have only names. Their holders are
-   * unknown. A name that does not tell its scope is left out.
-   */
-  public static GroupDirectory ofNames(Collection<String> names) {
-    var groups = new ArrayList<Group>();
-    for (var name : names) {
-      Scope.withId(name).ifPresent(scope -> groups.add(new Group(name, scope, Set.of())));
-    }
-    return new GroupDirectory(groups);
-  }
-
   public Optional<Group> find(String name) {
     for (var group : groups) {
       if (group.name().equals(name)) {

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -63,6 +64,14 @@ final class GroupHoldersTest implements Members, FakePeerCalls {
     assertEquals(List.of("zone/z", "objects", "region"), groups.inOrderOfSaving());
     assertEquals(new Scope.Region(), groups.scope("objects"));
     assertThrows(IOException.class, () -> groups.scope("zone/other"));
+    assertEquals(Map.of("objects", "region"), groups.otherGroups());
+  }
+
+  @Test
+  void wholeStoreIsNotRestoredIntoTheRegionsGroup() throws IOException {
+    groups.requireOpen("objects");
+    groups.requireOpen("zone/z");
+    assertThrows(IOException.class, () -> groups.requireOpen("region"));
   }
 
   @Test

@@ -12,6 +12,7 @@ import coffer.node.peer.FakePeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerException.Kind;
+import coffer.node.peer.placement.ChosenGroup;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,6 +47,7 @@ final class QuorumRecoveryTest {
   private final List<String> told = new ArrayList<>();
   private final List<String> steps = new ArrayList<>();
   private final Map<String, List<Phase>> phases = new HashMap<>();
+  private final List<Survivor.Chosen> chosen = new ArrayList<>();
 
   @Test
   void survivorThatFallsSilentInItsRestartIsNotFenced() {
@@ -74,6 +76,20 @@ final class QuorumRecoveryTest {
     var refusal = refusal(Duration.ZERO, Duration.ZERO, true);
 
     assertTrue(refusal.startsWith("node zone/b was reached, but does not report"), refusal);
+    assertEquals(List.of(), steps);
+  }
+
+  @Test
+  void recoveryIsRefusedWhileNoIndexNodeAnswers() {
+    behaves("a", Phase.ANSWERS);
+    behaves("b", Phase.ANSWERS);
+    var holding = ChosenGroup.Phase.HOLDING;
+    chosen.add(new Survivor.Chosen("objects", Map.of("c", holding, "d", holding, "e", holding)));
+
+    var refusal = refusal(Duration.ZERO, Duration.ZERO, true);
+    assertTrue(refusal.startsWith("no survivor has the index of the group objects"), refusal);
+    assertTrue(refusal.contains("Start zone/c or zone/d or zone/e"), refusal);
+    assertTrue(refusal.contains("restore a backup"), refusal);
     assertEquals(List.of(), steps);
   }
 
@@ -123,10 +139,10 @@ final class QuorumRecoveryTest {
       };
     }
 
-    private static byte[] holdings(Member self) {
+    private byte[] holdings(Member self) {
       var log = new LogTail(1, new LogPosition(1, 5), List.of(), List.of(VOTERS));
       var replicas = List.of(new Survivor.Replica(RecoveryPlan.REGION, false, log));
-      return StatusPage.json(new Survivor(self, NODES, replicas, Set.of()))
+      return StatusPage.json(new Survivor(self, NODES, replicas, Set.of(), chosen))
           .getBytes(StandardCharsets.UTF_8);
     }
   }

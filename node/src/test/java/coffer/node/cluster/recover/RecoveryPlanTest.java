@@ -11,8 +11,11 @@ import coffer.node.index.log.LogPosition;
 import coffer.node.index.log.LogTail;
 import coffer.node.index.log.VoterTerm;
 import coffer.node.peer.Member;
+import coffer.node.peer.placement.ChosenGroup.Phase;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,6 +29,9 @@ final class RecoveryPlanTest {
       Stream.of("a1", "a2", "a3", "b1", "b2", "c1").map(RecoveryPlanTest::member).toList();
   private static final List<String> REGION = List.of("A1", "B1", "C1");
   private static final List<String> ZONE_A = List.of("A1", "A2", "A3");
+  private static final List<String> INDEX_NODES = List.of("A2", "A3", "B2");
+  private static final Map<String, Phase> SEATS =
+      Map.of("a2", Phase.HOLDING, "a3", Phase.HOLDING, "b2", Phase.HOLDING);
 
   private static Member member(String name) {
     var peer = name.toUpperCase(Locale.ROOT);
@@ -188,9 +194,72 @@ final class RecoveryPlanTest {
     assertFalse(plan("a1", "a2").equivalent(plan("a1", "a2", "a3")));
   }
 
+  /** The survivor with these seats in its rows, and with a log of the objects if one is given. */
+  private static Survivor with(Survivor node, Map<String, Phase> seats, LogTail... objects) {
+    var replicas = new ArrayList<>(node.replicas());
+    Stream.of(objects).forEach(log -> replicas.add(1, new Replica("objects", false, log)));
+    return new Survivor(
+        node.self(), NODES, replicas, Set.of(), List.of(new Survivor.Chosen("objects", seats)));
+  }
+
+  @Test
+  void recoveryOfTheObjectsRemovesOnlyLostIndexNodes() {
+    var plan =
+        plan(
+            with(survivor("a1"), SEATS),
+            with(survivor("a2"), SEATS, log(INDEX_NODES, at(1, 9))),
+            with(survivor("c1"), SEATS));
+    assertEquals(List.of("objects"), lost(plan));
+    assertEquals(List.of(), plan.gone());
+    assertEquals(Set.of("a3", "b2", "A3", "B2"), plan.fenced(), "b1 is silent, but only stores");
+    var text = String.join("\n", PlanText.consequences(plan, List.of()));
+    assertTrue(text.contains("after entry 9, if there were any, to its general purpose"), text);
+  }
+
+  @Test
+  void formerIndexNodeThatAnswersIsNeitherFencedNorTheSource() {
+    var seats = new HashMap<>(SEATS);
+    seats.put("c1", Phase.CLOSING);
+    var before = List.of("A1", "A2", "A3", "B2", "C1");
+    var plan =
+        plan(
+            with(survivor("a1"), seats),
+            with(survivor("a2"), seats, log(before, at(1, 9))),
+            with(survivor("c1"), seats, log(before, at(1, 20))));
+    assertEquals(Set.of("a3", "b2", "A3", "B2"), plan.fenced());
+    assertEquals("a2", plan.lost().getFirst().source().self().nodeId());
+  }
+
+  @Test
+  void newestRowsOfTheRegionSayWhoIsAnIndexNode() {
+    var behind = survivor("a1", log(REGION, at(1, 2)), log(ZONE_A, at(1, 5)));
+    var plan =
+        plan(
+            with(behind, Map.of("b1", Phase.HOLDING)),
+            with(survivor("a2"), SEATS, log(INDEX_NODES, at(1, 9))),
+            with(survivor("c1"), SEATS));
+    assertFalse(plan.fenced().contains("b1"));
+  }
+
+  @Test
+  void replicaThatNeverCaughtUpDoesNotSaveTheObjects() {
+    var seats = new HashMap<>(SEATS);
+    seats.put("a1", Phase.FILLING);
+    var plan =
+        plan(with(survivor("a1"), seats, log(INDEX_NODES, at(1, 2))), with(survivor("c1"), seats));
+    assertEquals(List.of("objects"), plan.gone().stream().map(Survivor.Chosen::group).toList());
+  }
+
+  @Test
+  void reportOfEarlierReleaseHasNoChosenGroups() {
+    var json = StatusPage.json(survivor("a1")).replace("\"chosen\"", "\"unknown\"");
+    assertEquals(
+        survivor("a1"), StatusPage.parse(json.getBytes(StandardCharsets.UTF_8), Survivor.class));
+  }
+
   @Test
   void reportSurvivesTheWire() {
-    var sent = survivor("a1", log(REGION, at(1, 5), at(2, 9)), log(ZONE_A, at(1, 5)));
+    var sent = with(survivor("a1", log(REGION, at(1, 5), at(2, 9)), log(ZONE_A, at(1, 5))), SEATS);
     var json = StatusPage.json(sent).getBytes(StandardCharsets.UTF_8);
     assertEquals(sent, StatusPage.parse(json, Survivor.class));
   }

@@ -98,6 +98,15 @@ final class StorePartsTest {
   }
 
   @Test
+  void thirdGroupDoesNotHideTheLossOfWatermark() throws IOException {
+    Files.createFile(data.resolve("raft/c.mark"));
+    Files.createFile(data.resolve("raft/c.formed"));
+    run(data);
+    Files.delete(data.resolve("raft/a.mark"));
+    assertFlaw(Flaw.Missing.class, Part.LOG);
+  }
+
+  @Test
   void folderOfEarlierReleaseGainsRecords() throws IOException {
     run(data);
     for (var part : Part.values()) {

@@ -3,15 +3,22 @@ package coffer.node.index.decision;
 import static coffer.node.index.decision.MapView.assertRefused;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.index.record.Samples;
 import coffer.node.index.row.BucketCodec;
+import coffer.node.index.row.ChosenGroupsCodec;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.node.peer.placement.ChosenGroup;
+import coffer.node.peer.placement.ChosenGroup.State;
+import coffer.node.peer.placement.ChosenGroups;
+import coffer.node.peer.placement.Scope;
 import coffer.store.Failure;
 import coffer.store.bucket.Bucket;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class RestoreDecisionTest {
@@ -57,6 +64,38 @@ final class RestoreDecisionTest {
   private void putPart(int blob) {
     var part = Samples.extent(1, blob, 10, Samples.run(blob));
     view.apply(UploadDecisions.putPart(view, bucket, "k", "u", part, List.of(), Samples.NOW));
+  }
+
+  private static byte[] objects(long revision, State state) {
+    var group = ChosenGroup.planned("objects", new Scope.Region(), Set.of()).with(state);
+    return ChosenGroupsCodec.encode(new ChosenGroups(revision, List.of(group), Optional.empty()));
+  }
+
+  private void put(byte[] key, byte[] value) {
+    view.apply(BucketDecisions.done(new RowChanges().put(key, value)));
+  }
+
+  @Test
+  void regionGetsNoFurtherBucketOnceIndexNodesAreReady() {
+    view.apply(RestoreDecision.restore(view, backup(bucket, (byte) 1)));
+    put(ChosenGroupsCodec.key(), objects(1, State.READY));
+
+    view.apply(RestoreDecision.restore(view, backup(bucket, (byte) 1)));
+    var other = backup(Samples.bucket("other", 2), (byte) 1);
+    assertRefused(Failure.INVALID_REQUEST, () -> RestoreDecision.restore(view, other));
+  }
+
+  @Test
+  void indexNodesDoNotBecomeReadyDuringRestore() {
+    put(ChosenGroupsCodec.key(), objects(1, State.FORMING));
+    var mark = RowKeys.keyRing(RestoreDecision.MARK);
+    put(mark, new byte[] {1});
+    assertTrue(view.apply(GroupDecisions.store(view, objects(2, State.FORMING))));
+    assertRefused(
+        Failure.INVALID_REQUEST, () -> GroupDecisions.store(view, objects(3, State.READY)));
+
+    view.apply(BucketDecisions.done(new RowChanges().delete(mark)));
+    assertTrue(view.apply(GroupDecisions.store(view, objects(3, State.READY))));
   }
 
   @Test

@@ -28,7 +28,7 @@ final class GroupDirectoryTest {
 
   @Test
   void nameThatDoesNotTellItsScopeIsNotGuessed() {
-    var directory = GroupDirectory.ofNames(List.of("region", "shard-7", "zone/b"));
+    var directory = new GroupDirectory(List.of(REGION, B));
     assertEquals(List.of(REGION.scope(), B.scope()), directory.scopes());
     assertEquals(B.scope(), directory.scopeOf("zone/b"));
     assertThrows(IllegalStateException.class, () -> directory.scopeOf("shard-7"));
