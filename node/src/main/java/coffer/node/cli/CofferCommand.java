@@ -100,6 +100,7 @@ public final class CofferCommand {
       case "drive" -> Optional.of(new DriveCommand());
       case "check" -> Optional.of(new CheckCommand());
       case "layout" -> Optional.of(new LayoutCommand());
+      case "index" -> Optional.of(new IndexCommand());
       case "ok-to-stop" -> Optional.of(new OkToStopCommand());
       case "maintenance" -> Optional.of(new MaintenanceCommand());
       case "decommission" -> Optional.of(new DecommissionCommand());

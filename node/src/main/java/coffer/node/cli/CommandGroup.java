@@ -8,7 +8,9 @@ record CommandGroup(String heading, List<String> commands) {
       List.of(
           of("Run a store", "serve init token"),
           of("Watch it", "status doctor check trace audit"),
-          of("Change drives and nodes", "drive layout ok-to-stop maintenance decommission pace"),
+          of(
+              "Change drives and nodes",
+              "drive layout index ok-to-stop maintenance decommission pace"),
           of("Back up and recover", "backup restore recover history quarantine clock"),
           of("Manage tenants and sign-on", "account quota job session login"),
           of(

@@ -26,9 +26,12 @@ import coffer.node.peer.PeerHandler;
 import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.level.LevelKeeper;
 import coffer.node.peer.level.Sighting;
+import coffer.node.peer.placement.ChosenGroup.Phase;
 import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.PlacedBlob;
 import coffer.worker.Workers;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -86,19 +89,35 @@ final class ClusterCalls {
             rows, bound::keyring, raft, settings.keptLogBytes(), calls, this::snapshotSources);
     histories =
         new GroupHistories(
-            replica(), rows, raft, settings.calls(), this::byRaftPeer, workers.group());
+            replica(),
+            rows,
+            raft,
+            settings.calls(),
+            this::byRaftPeer,
+            this::isClosing,
+            workers.group());
   }
 
   /** Opens the logs of the groups, by Raft. */
-  ReplicatedLogs openLogs(Path folder, Set<String> names) {
+  ReplicatedLogs openLogs(Path folder, Set<String> names, ChosenReplica objects) {
     var groups = new LinkedHashMap<String, LogGroup>();
     for (var group : names) {
       boolean founder =
-          group.equals(BucketGroups.REGION) ? settings.foundsRegion() : settings.foundsZone();
+          switch (group) {
+            case BucketGroups.REGION -> settings.foundsRegion();
+            case GroupDirectory.OBJECTS -> objects.isToBeFounded();
+            default -> settings.foundsZone();
+          };
       groups.put(
           group, transfers.logGroup(group, founder, this::termOf).behind(histories.gate(group)));
     }
     var logs = RatisServer.start(folder, groups, settings.transport(), workers.group());
+    try {
+      objects.opened();
+    } catch (IOException failed) {
+      logs.close();
+      throw new UncheckedIOException("cannot note the founding of a group in " + folder, failed);
+    }
     transfers.start(logs, workers.group());
     return logs;
   }
@@ -178,7 +197,19 @@ final class ClusterCalls {
     return !member.nodeId().equals(settings.self().nodeId());
   }
 
+  /** Whether the node is about to delete its replica of a group on chosen nodes. */
+  private boolean isClosing(String group, Member node) {
+    return members
+        .chosen()
+        .find(group)
+        .flatMap(chosen -> chosen.phaseOf(node))
+        .equals(Optional.of(Phase.CLOSING));
+  }
+
   private boolean isOnlyMember(String group) {
+    if (group.equals(GroupDirectory.OBJECTS)) {
+      return candidates(group).isEmpty();
+    }
     var others = candidates(group);
     // Among them may be seeds, which the rows do not list yet.
     return GroupDirectory.of(others).holders(group, others).isEmpty();
@@ -186,7 +217,17 @@ final class ClusterCalls {
 
   /** The other nodes that may know the group's leader. */
   private List<Member> candidates(String group) {
-    var known = members.groups().holders(group, members.all());
+    var all = members.all();
+    var known =
+        members
+            .chosen()
+            .find(group)
+            .map(
+                chosen ->
+                    all.stream()
+                        .filter(node -> chosen.phaseOf(node).filter(Phase::runs).isPresent())
+                        .toList())
+            .orElseGet(() -> members.groups().holders(group, all));
     var byId = new LinkedHashMap<String, Member>();
     known.forEach(member -> byId.put(member.nodeId(), member));
     if (!members.complete()) {

@@ -7,6 +7,7 @@ import coffer.node.peer.partition.MergedBlobList;
 import coffer.node.peer.partition.remote.ListHandler;
 import coffer.node.peer.partition.remote.Purpose;
 import coffer.node.peer.partition.remote.RemoteBlobList;
+import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.GroupDirectory.Group;
 import coffer.node.runtime.clock.SteadyClock;
 import java.time.Clock;
@@ -56,11 +57,47 @@ public final class GroupBlobLists {
   }
 
   private static BlobList of(IndexNode index, Purpose purpose) {
+    var ofScopes =
+        GroupRows.of(index).stream()
+            .filter(rows -> !rows.group().equals(GroupDirectory.OBJECTS))
+            .toList();
+    Supplier<CompletionStage<Void>> barrier =
+        purpose == Purpose.SWEEP && index.members().isPresent()
+            ? () ->
+                index
+                    .caughtUpWithoutObjects()
+                    .thenRunAsync(() -> requireKnownGroups(index), Thread::startVirtualThread)
+            : index::caughtUpWithoutObjects;
     return new DirectoryBlobList(
         index.view(),
-        own(index),
-        index.replicas().stream().map(IndexNode.Replica::group).collect(Collectors.toSet()),
-        group -> remote(index, group, purpose));
+        of(ofScopes, barrier),
+        ofScopes.stream().map(GroupRows::group).collect(Collectors.toSet()),
+        group -> ofChosen(index, group, purpose));
+  }
+
+  /** From the replica here only while that is kept up. The list is made anew when that changes. */
+  private static BlobList ofChosen(IndexNode index, Group group, Purpose purpose) {
+    return GroupRows.of(index).stream()
+        .filter(rows -> rows.group().equals(group.name()) && group.isHeldBy(index.view().self()))
+        .findFirst()
+        .<BlobList>map(rows -> new GroupBlobList(rows, () -> index.caughtUp(group.name())))
+        .orElseGet(() -> remote(index, group, purpose));
+  }
+
+  /**
+   * Fails if blobs may belong to a group that the map lacks. The map follows the rows a moment
+   * after a barrier has seen them, and a recovery may have taken the rows back in time. Blocks.
+   */
+  private static void requireKnownGroups(IndexNode index) {
+    var name = GroupDirectory.OBJECTS;
+    var stored = index.groupChanges().stored();
+    boolean mayHaveBlobs =
+        stored.isReady(name)
+            || GroupRows.of(index).stream()
+                .anyMatch(rows -> rows.group().equals(name) && rows.hasBuckets());
+    if (mayHaveBlobs && index.view().map().directory().find(name).isEmpty()) {
+      throw new IllegalStateException("the group " + name + " has buckets, but is not listed");
+    }
   }
 
   /** The blobs of a group, as its holders tell them. */

@@ -49,7 +49,8 @@ import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
  * This node's part of the index: its Raft groups with their rows and actors. In the data folder,
- * {@code raft/} holds the logs, {@code index/region} and {@code index/zone} the rows.
+ * {@code raft/} holds the logs, {@code index/region} and {@code index/zone} the rows. An index node
+ * also has {@code index/objects}.
  */
 public final class IndexNode implements AutoCloseable {
   private static final String REGION = BucketGroups.REGION;
@@ -201,6 +202,8 @@ public final class IndexNode implements AutoCloseable {
     var cache = new RowCache(cacheBytes);
     var bound = new BoundRows(binding);
     try {
+      var objects = new ChosenReplica(dataDirectory, GroupDirectory.OBJECTS);
+      objects.discardIfDismissed();
       StoppedIndex.requireEntries(dataDirectory, zone);
       StoppedIndex.folders(dataDirectory, zone)
           .forEach(
@@ -220,7 +223,7 @@ public final class IndexNode implements AutoCloseable {
               .orElseGet(() -> ReplicatedView.alone(nodeId, zone, regionRows));
       var logs =
           others.isPresent()
-              ? others.get().openLogs(raft, opened.keySet())
+              ? others.get().openLogs(raft, opened.keySet(), objects)
               : bound.openAlone(raft, opened);
       var groups = new LinkedHashMap<String, IndexGroup>();
       opened.forEach(
@@ -229,7 +232,7 @@ public final class IndexNode implements AutoCloseable {
                   group,
                   new IndexGroup(
                       system,
-                      group.equals(REGION) ? REGION : "zone",
+                      group.equals(BucketGroups.ofZone(zone)) ? "zone" : group,
                       rows,
                       logs.replicatedLog(group),
                       clocks.dates(),
@@ -332,7 +335,7 @@ public final class IndexNode implements AutoCloseable {
     return new IndexEvents(rows, cluster.map(ClusterCalls::members), bound, view, calls, keyRing);
   }
 
-  /** Whether both logs accept writes; see {@link ReplicatedLog#writable}. */
+  /** Whether all logs accept writes; see {@link ReplicatedLog#writable}. */
   public boolean writable() {
     return groups.values().stream().allMatch(IndexGroup::writable);
   }
@@ -392,10 +395,32 @@ public final class IndexNode implements AutoCloseable {
 
   /**
    * Completes once the rows here are at least as new as the leaders' were at the call; fails when a
-   * group has no leader, or when the rows do not catch up in time.
+   * group has no leader, or when the rows do not catch up in time. A replica that is being filled
+   * or closed is left out: see {@link #holds}.
    */
   public CompletionStage<Void> caughtUp() {
-    return RowCatchUp.of(rows, calls).thenRun(keyRing::caughtUp);
+    return caughtUpWithoutObjects()
+        .thenCompose(
+            _ ->
+                holds(GroupDirectory.OBJECTS)
+                    ? caughtUp(GroupDirectory.OBJECTS)
+                    : CompletableFuture.completedStage(null));
+  }
+
+  /** The same for the groups that all nodes of their scope hold. */
+  CompletionStage<Void> caughtUpWithoutObjects() {
+    var ofScopes = new LinkedHashMap<>(rows);
+    ofScopes.remove(GroupDirectory.OBJECTS);
+    return RowCatchUp.of(ofScopes, calls).thenRun(keyRing::caughtUp);
+  }
+
+  /**
+   * Whether this node has a replica of a listed group, and that has caught up and is kept up. Any
+   * other may lack rows for hours, or for good. Never blocks.
+   */
+  public boolean holds(String group) {
+    return rows.containsKey(group)
+        && directory().find(group).filter(listed -> listed.isHeldBy(view.self())).isPresent();
   }
 
   /** The same for the region alone. */
@@ -430,6 +455,11 @@ public final class IndexNode implements AutoCloseable {
     return rows.entrySet().stream()
         .map(of -> new Replica(of.getKey(), logs.replicatedLog(of.getKey()), of.getValue()))
         .toList();
+  }
+
+  /** This node's replica of a group, in whatever state. */
+  public Optional<Replica> replica(String group) {
+    return replicas().stream().filter(replica -> replica.group().equals(group)).findFirst();
   }
 
   /** The sum of the applied positions of the groups. */
@@ -471,6 +501,11 @@ public final class IndexNode implements AutoCloseable {
   /** Adds and removes the members of the cluster. */
   public MemberChanges memberChanges() {
     return new MemberChanges(calls, this::require);
+  }
+
+  /** Forms and moves the groups on chosen nodes. */
+  public GroupChanges groupChanges() {
+    return new GroupChanges(rows, calls, this::chosenGroups);
   }
 
   /** Notes where a new blob was flushed, for the leader to check at its commit. Never blocks. */

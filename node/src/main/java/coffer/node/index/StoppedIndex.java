@@ -60,6 +60,10 @@ public final class StoppedIndex {
   static Map<String, Path> folders(Path data, String zone) {
     var folders = new LinkedHashMap<String, Path>();
     folders.put(REGION, data.resolve("index").resolve(REGION));
+    var objects = new ChosenReplica(data, GroupDirectory.OBJECTS);
+    if (objects.exists()) {
+      folders.put(GroupDirectory.OBJECTS, objects.rows());
+    }
     folders.put(BucketGroups.ofZone(zone), data.resolve("index").resolve("zone"));
     return folders;
   }
@@ -127,6 +131,10 @@ public final class StoppedIndex {
 
   /** Asks both sources, since either may be outdated. */
   static boolean isOnlyReplica(StoppedLog log, List<Member> otherNodes) throws IOException {
+    if (log.group().equals(GroupDirectory.OBJECTS) && !otherNodes.isEmpty()) {
+      // The list of members does not tell which of them hold it.
+      return false;
+    }
     return GroupDirectory.of(otherNodes).holders(log.group(), otherNodes).isEmpty()
         && !log.hasOtherMembers();
   }

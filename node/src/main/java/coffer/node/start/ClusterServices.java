@@ -5,12 +5,17 @@ import coffer.node.backup.service.BackupService;
 import coffer.node.cluster.MembershipHandler;
 import coffer.node.cluster.health.NodeHealth;
 import coffer.node.cluster.layout.Layouts;
+import coffer.node.cluster.status.StopCheck;
+import coffer.node.cluster.topology.RoleKeeper;
+import coffer.node.cluster.topology.SeatKeeper;
 import coffer.node.cluster.topology.TopologyKeeper;
+import coffer.node.index.ChosenReplica;
 import coffer.node.index.GroupBlobLists;
 import coffer.node.index.IndexNode;
 import coffer.node.index.log.raft.LeadershipTransfer;
 import coffer.node.peer.Members;
 import coffer.node.peer.partition.remote.ListHandler;
+import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.runtime.clock.SteadyClock;
 import coffer.node.runtime.dispatch.SerialExecutor;
 import coffer.node.runtime.pace.Work;
@@ -26,6 +31,7 @@ import coffer.node.storage.replica.ChunkCalls;
 import coffer.node.storage.replica.ChunkHandler;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
+import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -52,6 +58,7 @@ final class ClusterServices implements AutoCloseable {
   private static final Duration KNOWN_PAUSE = Duration.ofMillis(50);
   private static final Duration CATCH_UP_PAUSE = Duration.ofMillis(100);
   private static final Duration LAYOUTS_PAUSE = Duration.ofSeconds(2);
+  private static final Duration ROLE_PAUSE = Duration.ofSeconds(1);
   private static final Duration RENEWAL_PAUSE =
       Duration.ofMillis(Long.getLong("coffer.tls.renewal.ms", 600_000));
   private static final Duration FLUSH_PAUSE = Duration.ofMinutes(1);
@@ -172,6 +179,7 @@ final class ClusterServices implements AutoCloseable {
             replicas.getLast().log());
     var reviewReplicas = topology.start(workers);
     events.onMembers(_ -> reviewReplicas.run());
+    index.replica(GroupDirectory.OBJECTS).ifPresent(this::keepSeats);
     parts.push(quarantine::close);
     parts.push(healing::close);
     parts.push(health::close);
@@ -199,6 +207,35 @@ final class ClusterServices implements AutoCloseable {
     var renewal =
         workers.every(RENEWAL_PAUSE, "renewing this node's certificate", this::renewCertificate);
     peering.tls().onInvalidCertificate(() -> renewal.wakeIn(Duration.ofSeconds(1)));
+  }
+
+  private void keepSeats(IndexNode.Replica objects) {
+    var keeper =
+        new SeatKeeper(objects, index.groupChanges(), members, peering.calls(), peering::isFenced);
+    var worker = workers.every(ROLE_PAUSE, "checking the replicas of the objects", keeper::check);
+    worker.quietly();
+    index.events().onMembers(_ -> worker.wake());
+  }
+
+  /**
+   * Lets the node take up or give up the role of an index node. Call it once the node serves, since
+   * that ends its turn to restart.
+   *
+   * @param restart drains the node and starts it again
+   */
+  Worker keepRole(Path data, Runnable restart) {
+    var keeper =
+        new RoleKeeper(
+            index,
+            new ChosenReplica(data, GroupDirectory.OBJECTS),
+            () ->
+                StopCheck.ofRestart(
+                    health.status().toCompletableFuture().join(), members.self().nodeId()),
+            restart);
+    var worker = workers.every(ROLE_PAUSE, "keeping the role of an index node", keeper::check);
+    index.events().onMembers(_ -> worker.wake());
+    worker.quietly().wake();
+    return worker;
   }
 
   /** Completes when a crash would keep the region's rows as they are applied now. */

@@ -369,6 +369,11 @@ public final class Node implements AutoCloseable {
     if (several) {
       declarations().await(giveUp);
     }
+    // Unlike a restart after a fault, this one has the time to drain.
+    base.others()
+        .ifPresent(
+            others ->
+                stopWith("role of an index node", others.keepRole(folder.path(), restart)::stop));
     return new Started(
         this,
         port,

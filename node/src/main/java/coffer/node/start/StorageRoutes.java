@@ -5,6 +5,7 @@ import coffer.node.admin.storage.CheckRoutes;
 import coffer.node.admin.storage.ClockRoutes;
 import coffer.node.admin.storage.DecommissionRoutes;
 import coffer.node.admin.storage.DriveRoutes;
+import coffer.node.admin.storage.IndexRoutes;
 import coffer.node.admin.storage.LayoutRoutes;
 import coffer.node.admin.storage.PaceRoutes;
 import coffer.node.admin.storage.QuarantineRoutes;
@@ -37,6 +38,7 @@ final class StorageRoutes {
         .addTo(api);
     new LayoutRoutes(layouts::answer).addTo(api);
     new DecommissionRoutes(base.index(), status, layouts::objectionToLeaving).addTo(api);
+    new IndexRoutes(base.index(), status).addTo(api);
     new StopRoutes(status).addTo(api);
     new CheckRoutes(health.check()).addTo(api);
     new PaceRoutes(health::pace).addTo(api);

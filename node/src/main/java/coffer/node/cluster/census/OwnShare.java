@@ -104,7 +104,11 @@ public final class OwnShare {
     if (question.audit()) {
       catalogue.audit();
     }
-    var rows = groups.stream().filter(own -> own.group().equals(question.group())).findFirst();
+    var rows =
+        groups.stream()
+            .filter(own -> own.group().equals(question.group()))
+            .filter(_ -> listed.get().isHeldBy(share.node()))
+            .findFirst();
     var caughtUp =
         rows.isPresent()
             ? Optional.<Differences>empty()

@@ -9,6 +9,7 @@ import coffer.node.index.checkpoint.Installation;
 import coffer.node.index.scrub.RowScrubs;
 import coffer.node.peer.partition.Catalogue;
 import coffer.node.peer.partition.MemoryCatalogue;
+import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.runtime.pace.Work;
 import coffer.node.runtime.scrub.ScrubProgress;
 import coffer.node.storage.Invariant;
@@ -45,7 +46,9 @@ final class BackgroundWork implements AutoCloseable {
 
   /** A standalone node without S3 opens its chunk store only if a restore has brought objects. */
   private Catalogue catalogue() {
-    return parts.disk().isOpened() || groups.stream().anyMatch(GroupRows::hasBuckets)
+    return parts.disk().isOpened()
+            || parts.index().directory().find(GroupDirectory.OBJECTS).isPresent()
+            || groups.stream().anyMatch(GroupRows::hasBuckets)
         ? parts.disk().catalogue()
         : new MemoryCatalogue(List.of());
   }

@@ -150,7 +150,11 @@ final class LocalHealth implements AutoCloseable {
 
   /** Reads what {@link #findings} needs from the index. Blocks. */
   void refresh() {
-    emptyGroups = groups.stream().filter(LocalHealth::isEmpty).map(GroupRows::group).toList();
+    emptyGroups =
+        groups.stream()
+            .filter(rows -> index.holds(rows.group()) && isEmpty(rows))
+            .map(GroupRows::group)
+            .toList();
   }
 
   private static boolean isEmpty(GroupRows rows) {

@@ -206,6 +206,7 @@ public final class NodeHealth implements AutoCloseable {
     boolean keyOnDrive = keyFileSystem.filter(this::hasDriveOn).isPresent();
     var own = new Safeguards(parts.settings().upkeep().minRedundancy(), mirrored, keyOnDrive);
     var status = ClusterStatus.of(parts.store(), reports, own).with(parts.layouts().get());
+    status = status.with(parts.index().chosenGroups());
     status = lastBackup().map(status::with).orElse(status);
     var erasure = parts.index().erasures().status();
     if (erasure.isPresent()) {

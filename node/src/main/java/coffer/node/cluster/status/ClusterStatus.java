@@ -6,6 +6,7 @@ import coffer.node.index.LastBackup;
 import coffer.node.index.erasure.Erasures;
 import coffer.node.object.dependents.PendingDeletions;
 import coffer.node.peer.Member;
+import coffer.node.peer.placement.ChosenGroups;
 import coffer.node.runtime.Count;
 import coffer.node.runtime.clock.ClockReading;
 import java.time.Instant;
@@ -176,6 +177,11 @@ public record ClusterStatus(
   /** This status with the conditions of the certificate authority and of handshakes. */
   public ClusterStatus with(TrustHealth trust, List<Member> members) {
     return with(trust.conditions(members), layout, backlogs);
+  }
+
+  /** This status with the conditions of the index nodes. */
+  public ClusterStatus with(ChosenGroups chosen) {
+    return with(IndexNodes.conditions(chosen), layout, backlogs);
   }
 
   /** This status with the objects that scheduled deletions of keys will make unreadable. */

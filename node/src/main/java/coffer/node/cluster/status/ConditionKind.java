@@ -17,6 +17,10 @@ public enum ConditionKind {
       Severity.ERROR,
       "Start the voters that are down, or restore their network connection. If they are permanently"
           + " lost, run \"coffer recover --data DIR\" on a survivor."),
+  INDEX_NODES_UNAVAILABLE(
+      Severity.ERROR,
+      "Start the index nodes, or restore their network connection, and do not erase them. No other"
+          + " node has their rows."),
   ZONE_DOWN(Severity.ERROR, "Start the nodes of the zone, or restore their network connection."),
   BLOBS_UNAVAILABLE(
       Severity.ERROR,
@@ -140,6 +144,9 @@ public enum ConditionKind {
       Severity.WARNING, "Start all other nodes, and stop none until these have caught up."),
   REPLICAS_BEHIND(
       Severity.WARNING, "Wait. If this lasts, check their logs, their disks and the network."),
+  INDEX_NODES_MISSING(Severity.WARNING, "Choose three or five with \"coffer index set\"."),
+  INDEX_NODES_CHANGING(
+      Severity.WARNING, "Wait. \"coffer index status\" shows what each of them is waiting for."),
   SWEEP_PAUSED(
       Severity.WARNING,
       "Make sure that the index is the right one, then run \"coffer quarantine list --data DIR\" on"

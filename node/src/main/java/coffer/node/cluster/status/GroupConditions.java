@@ -2,6 +2,7 @@ package coffer.node.cluster.status;
 
 import coffer.node.cluster.status.NodeStatus.Group;
 import coffer.node.peer.Member;
+import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.Scope;
 import java.util.List;
 import java.util.function.Function;
@@ -14,7 +15,10 @@ final class GroupConditions {
 
   static Stream<Condition> of(Reports reports) {
     var groups = reports.groups();
-    var leaderless = groups.stream().filter(group -> group.leader().isEmpty()).toList();
+    var leaderless =
+        groups.stream()
+            .filter(group -> group.leader().isEmpty() && !isForming(group, reports))
+            .toList();
     var lost = leaderless.stream().filter(group -> lacksQuorum(group, reports)).toList();
     var electing = leaderless.stream().filter(group -> !lacksQuorum(group, reports)).toList();
     return Stream.of(
@@ -26,6 +30,7 @@ final class GroupConditions {
                 electing.size(),
                 "No leader in %s: requests for the buckets there wait."
                     .formatted(list(electing.stream().map(Group::name)))),
+            indexNodesUnavailable(reports, lost),
             zonesDown(reports),
             NodeConditions.about(
                 ConditionKind.INDEX_DIVERGED,
@@ -47,6 +52,25 @@ final class GroupConditions {
                     + Reports.LAG_MAX
                     + " entries, behind on %s."))
         .flatMap(part -> part);
+  }
+
+  /** It has no buckets yet, so no request waits for it. */
+  private static boolean isForming(Group group, Reports reports) {
+    return group.name().equals(GroupDirectory.OBJECTS)
+        && reports.directory().find(group.name()).isEmpty();
+  }
+
+  /** Unlike the region's, this group may have no replica on any node that answers. */
+  private static Stream<Condition> indexNodesUnavailable(Reports reports, List<Group> lost) {
+    return reports.directory().find(GroupDirectory.OBJECTS).stream()
+        .filter(
+            listed ->
+                lost.stream().anyMatch(group -> group.name().equals(listed.name()))
+                    || listed.holders().stream().allMatch(reports::isDown))
+        .flatMap(
+            listed ->
+                ConditionKind.INDEX_NODES_UNAVAILABLE.of(
+                    1, "Too few index nodes answer: their buckets cannot be used."));
   }
 
   /** The members that any replica names. */

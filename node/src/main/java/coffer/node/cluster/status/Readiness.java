@@ -47,7 +47,11 @@ public final class Readiness {
    */
   public static boolean serves(String self, Reports reports, Set<String> unasked) {
     var own = reports.byNode().get(self);
-    if (own != null && own.groups().stream().anyMatch(group -> group.rolledBack().contains(self))) {
+    // The other index nodes answer for a replica of theirs that went back in time.
+    if (own != null
+        && own.groups().stream()
+            .filter(group -> !group.name().equals(GroupDirectory.OBJECTS))
+            .anyMatch(group -> group.rolledBack().contains(self))) {
       // Its keys, users and policies are outdated.
       return false;
     }
@@ -61,9 +65,9 @@ public final class Readiness {
   }
 
   /**
-   * Whether one of the node's groups has a leader, but writes through this node fail: it cannot
-   * call that leader, or it leads and can send copies to no other voter. Raft has a port of its
-   * own, so its heartbeats prove neither. Pure.
+   * Whether one of the node's groups, or that of the index nodes, has a leader, but writes through
+   * this node fail: it cannot call that leader, or it leads and can send copies to no other voter.
+   * Raft has a port of its own, so its heartbeats prove neither. Pure.
    *
    * @param reachable whether the node with this id answers calls
    */
@@ -76,7 +80,9 @@ public final class Readiness {
                     || replica.voters().stream().anyMatch(isReachablePeer)
                 : isReachablePeer.test(replica.leader());
     return groupsInUse(reports)
-        .filter(group -> reports.replica(self, group).isPresent())
+        .filter(
+            group ->
+                group.equals(GroupDirectory.OBJECTS) || reports.replica(self, group).isPresent())
         .map(reports::ledVoters)
         .anyMatch(voters -> !voters.isEmpty() && voters.stream().noneMatch(canWrite));
   }

@@ -9,6 +9,7 @@ import coffer.node.peer.placement.Margin;
 import coffer.node.peer.placement.Scope;
 import coffer.node.storage.drive.DriveStatus.State;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -251,13 +252,23 @@ final class ScopeTolerance {
   private Tolerance target(List<Member> staying) {
     var voters =
         VoterPolicy.planned(staying.stream().map(node -> node.in(Member.State.ACTIVE)).toList());
-    var index =
-        slots.of(
-            voters.stream().collect(Collectors.toMap(Member::nodeId, _ -> 1)),
-            VoterPolicy.majority(voters.size()));
+    var index = quorumOf(voters.stream().map(Member::nodeId).toList());
+    for (var group : groups) {
+      // Fewer index nodes than that are a fault, and no choice.
+      if (group.name().equals(GroupDirectory.OBJECTS)
+          && group.holders().size() >= VoterPolicy.FEW) {
+        index = index.and(quorumOf(group.holders()));
+      }
+    }
     var blobs = slots.planned();
     int nodes = Math.min(index.nodes(), Math.max(1, blobs.nodes()));
     return new Tolerance(Math.min(index.zones(), Math.max(1, blobs.zones())), nodes, nodes);
+  }
+
+  private Margin quorumOf(Collection<String> voters) {
+    return slots.of(
+        voters.stream().collect(Collectors.toMap(id -> id, _ -> 1)),
+        VoterPolicy.majority(voters.size()));
   }
 
   /** The worst drive of a node is its data folder, without which the node stops. */

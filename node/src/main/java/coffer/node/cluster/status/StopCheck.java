@@ -1,6 +1,7 @@
 package coffer.node.cluster.status;
 
 import coffer.node.cluster.status.ClusterStatus.Node;
+import coffer.node.cluster.topology.VoterPolicy;
 import coffer.node.config.StartException;
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.Scope;
@@ -21,6 +22,16 @@ import org.jspecify.annotations.Nullable;
  * @param directoryBuckets whether these must stay available, too
  */
 public record StopCheck(ClusterStatus status, boolean directoryBuckets) {
+  /**
+   * The objections to a restart of some seconds. The directory buckets of a zone with fewer than
+   * three nodes pause for any restart, so waiting would not help them.
+   */
+  public static List<String> ofRestart(ClusterStatus status, String nodeId) {
+    var zone = new StopCheck(status, true).find(nodeId).zone();
+    long inZone = status.nodes().stream().filter(node -> node.zone().equals(zone)).count();
+    return new StopCheck(status, inZone >= VoterPolicy.FEW).node(nodeId);
+  }
+
   public List<String> zone(String zone) {
     var nodes = status.nodes().stream().filter(node -> node.zone().equals(zone)).toList();
     if (nodes.isEmpty()) {

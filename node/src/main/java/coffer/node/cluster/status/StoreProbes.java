@@ -10,12 +10,15 @@ import java.util.stream.Stream;
 public final class StoreProbes {
   private StoreProbes() {}
 
-  /** Whether the region has a leader, and no object waits for a node or drive that is away. */
+  /**
+   * Whether the region and its index nodes have a leader, and no object waits for a node or drive
+   * that is away.
+   */
   public static boolean readable(ClusterStatus status) {
     var region = new Scope.Region().id();
     return status.groups().stream()
             .anyMatch(group -> group.name().equals(region) && !group.leader().isEmpty())
-        && lacks(status, ConditionKind.BLOBS_UNAVAILABLE);
+        && lacks(status, ConditionKind.INDEX_NODES_UNAVAILABLE, ConditionKind.BLOBS_UNAVAILABLE);
   }
 
   /** Whether besides enough drives and nodes take new objects. */

@@ -24,7 +24,7 @@ record ReplicaChoice(PeerCalls calls) {
   private static final Duration SILENCE_MAX = Duration.ofSeconds(60);
 
   /** Many heartbeats. */
-  private static final Duration UNHEARD_AFTER = Duration.ofSeconds(5);
+  static final Duration UNHEARD_AFTER = Duration.ofSeconds(5);
 
   /**
    * The change that the leader should make now, if any. Blocks.

@@ -100,12 +100,12 @@ public final class TopologyKeeper {
   }
 
   private String describe(LogMembers replicas) {
-    return replicas.voters().stream().map(this::describe).toList()
+    return replicas.voters().stream().map(peer -> describe(members, peer)).toList()
         + " and listening "
-        + replicas.listeners().stream().map(this::describe).toList();
+        + replicas.listeners().stream().map(peer -> describe(members, peer)).toList();
   }
 
-  private String describe(LogPeer peer) {
+  static String describe(Members members, LogPeer peer) {
     return members
         .byRaftPeer(peer.id())
         .map(member -> member.zone() + "/" + member.nodeId().substring(0, 8))

@@ -8,8 +8,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 /**
  * The policy that selects the voters and listeners of a group. Pure functions.
@@ -29,7 +31,8 @@ public final class VoterPolicy {
   /** The number of voters that survives the loss of one. */
   public static final int FEW = 3;
 
-  static final int MANY = 5;
+  /** The number of voters that survives the loss of two. */
+  public static final int MANY = 5;
 
   private static final int ZONES_TO_LOSE_ONE = 3;
 
@@ -38,6 +41,29 @@ public final class VoterPolicy {
   /** The voters that a group of these members has while all run. */
   public static List<Member> planned(List<Member> members) {
     return voters(members, Evidence.NONE);
+  }
+
+  /**
+   * Up to {@code count} index nodes, spread over the zones as voters are.
+   *
+   * @param candidates the nodes that are active and answer
+   * @param present the ids of the index nodes so far, which stay if the zones allow it
+   */
+  public static List<Member> indexNodes(List<Member> candidates, int count, Set<String> present) {
+    var kept =
+        candidates.stream()
+            .filter(node -> present.contains(node.nodeId()))
+            .map(Member::raftPeer)
+            .collect(Collectors.toSet());
+    return choose(
+        candidates,
+        count,
+        isZoned(candidates),
+        new Evidence("", kept, Set.of(), Set.of(), Set.of()));
+  }
+
+  private static boolean isZoned(List<Member> members) {
+    return members.stream().map(Member::zone).distinct().count() >= ZONES_TO_LOSE_ONE;
   }
 
   /**
@@ -52,7 +78,7 @@ public final class VoterPolicy {
         members.stream()
             .filter(member -> member.state() == Member.State.ACTIVE || onlyLeaving(members))
             .toList();
-    boolean zoned = eligible.stream().map(Member::zone).distinct().count() >= ZONES_TO_LOSE_ONE;
+    boolean zoned = isZoned(eligible);
     var few = choose(eligible, FEW, zoned, known);
     var fit =
         eligible.stream()

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /**
@@ -64,6 +65,8 @@ public final class GroupHistories implements PeerHandler, AutoCloseable {
    * @param self the Raft peer id of this node
    * @param raft the folder of the logs
    * @param byRaftPeer finds another node
+   * @param closing whether a node is about to delete its replica of a group, after which nothing
+   *     that is known of that replica holds
    */
   public GroupHistories(
       String self,
@@ -71,6 +74,7 @@ public final class GroupHistories implements PeerHandler, AutoCloseable {
       Path raft,
       PeerCalls calls,
       Function<String, Optional<Member>> byRaftPeer,
+      BiPredicate<String, Member> closing,
       Workers workers) {
     this.workers = workers;
     rows.forEach(
@@ -82,7 +86,7 @@ public final class GroupHistories implements PeerHandler, AutoCloseable {
                     self,
                     of,
                     new Witnessed(new RaftFolder(raft).witnessed(group)),
-                    new Remote(group, calls, byRaftPeer, new ConcurrentHashMap<>()),
+                    new Remote(group, calls, byRaftPeer, closing, new ConcurrentHashMap<>()),
                     System::nanoTime)));
   }
 
@@ -91,11 +95,12 @@ public final class GroupHistories implements PeerHandler, AutoCloseable {
       String group,
       PeerCalls calls,
       Function<String, Optional<Member>> byRaftPeer,
+      BiPredicate<String, Member> closing,
       Map<String, Long> absences)
       implements Witnesses {
     @Override
     public boolean has(String peer) {
-      return byRaftPeer.apply(peer).isPresent();
+      return byRaftPeer.apply(peer).filter(node -> !closing.test(group, node)).isPresent();
     }
 
     @Override

@@ -21,6 +21,8 @@ import java.util.stream.Collectors;
  */
 public record ChosenGroup(
     String name, Scope scope, State state, Set<String> chosen, Map<String, Seat> seats) {
+  /** The fewest nodes with which a group survives the loss of one. */
+  private static final int NODES_MIN = 3;
 
   /** The stages of a group. They are stored by position, so new ones are appended. */
   public enum State {
@@ -43,7 +45,12 @@ public record ChosenGroup(
     /** The replica has caught up and has become a voter. */
     HOLDING,
     /** The group no longer counts on the replica. The node has to restart, to delete it. */
-    CLOSING
+    CLOSING;
+
+    /** Whether the replica is open, and the group's leader may count on it. */
+    public boolean runs() {
+      return this == FILLING || this == HOLDING;
+    }
   }
 
   /**
@@ -123,7 +130,8 @@ public record ChosenGroup(
 
   /**
    * The group with the seats that follow from these members. A node that was removed loses its
-   * seat, and one that has lost its log begins again. No node is ever chosen here.
+   * seat, and one that has lost its log begins again. No node is ever chosen here. The group
+   * becomes ready once all chosen nodes hold it.
    */
   public ChosenGroup among(Collection<Member> members) {
     var staying = new TreeSet<String>();
@@ -141,7 +149,12 @@ public record ChosenGroup(
         next.putIfAbsent(node.nodeId(), new Seat(Phase.OPENING, node.raftPeer()));
       }
     }
-    return new ChosenGroup(name, scope, state, staying, next);
+    var group = new ChosenGroup(name, scope, state, staying, next);
+    boolean formed =
+        state == State.FORMING
+            && staying.size() >= NODES_MIN
+            && group.in(Phase.HOLDING).containsAll(staying);
+    return formed ? group.with(State.READY) : group;
   }
 
   private Optional<Phase> phaseAmongMembers(Member node) {

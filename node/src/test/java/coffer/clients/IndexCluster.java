@@ -1,0 +1,108 @@
+package coffer.clients;
+
+import static coffer.clients.JoinedNodes.ZONE;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import coffer.node.cluster.status.ClusterStatus;
+import coffer.node.config.DataFolder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
+
+/**
+ * Four embedded nodes in one zone, of which three are index nodes. Blobs that no row names are
+ * deleted within seconds.
+ */
+final class IndexCluster implements AutoCloseable {
+  /** A general purpose bucket from before the choice, which therefore is in the region's group. */
+  static final String EARLIER_BUCKET = "earlier";
+
+  private final JoinedNodes nodes;
+
+  private IndexCluster(JoinedNodes nodes) {
+    this.nodes = nodes;
+  }
+
+  /** Returns once the index nodes take buckets. */
+  static IndexCluster start(Path folder) throws Exception {
+    var settings =
+        Files.writeString(
+            folder.resolve("coffer.conf"),
+            "lifecycle { garbage-grace = 2s, garbage-interval = 1s, quarantine = 1s }");
+    var cluster =
+        new IndexCluster(new JoinedNodes(folder.resolve("first"), "--config", settings.toString()));
+    try {
+      cluster.nodes.join(ZONE, ZONE, ZONE);
+      cluster.awaitHealth();
+      try (var s3 = cluster.nodes.first().s3()) {
+        s3.createBucket(b -> b.bucket(EARLIER_BUCKET));
+      }
+      cluster.choose(cluster.all().subList(1, 4));
+      return cluster;
+    } catch (Exception | AssertionError failed) {
+      cluster.close();
+      throw failed;
+    }
+  }
+
+  List<StartedServer> all() {
+    return nodes.all();
+  }
+
+  List<StartedServer> indexNodes() {
+    return all().stream().filter(IndexCluster::hasReplica).toList();
+  }
+
+  /** The one node without the rows of new buckets. */
+  StartedServer storageNode() {
+    return all().stream().filter(node -> !hasReplica(node)).findFirst().orElseThrow();
+  }
+
+  static boolean hasReplica(StartedServer node) {
+    return Files.exists(node.data().resolve("index/objects"));
+  }
+
+  /** Makes these the index nodes, and waits until all nodes have their roles. */
+  void choose(List<StartedServer> chosen) {
+    var words =
+        Stream.concat(Stream.of("index", "set", "--wait"), chosen.stream().map(IndexCluster::id));
+    var said = run(nodes.first(), words.toArray(String[]::new));
+    assertTrue(said.endsWith("exit 0"), said);
+    awaitHealth();
+  }
+
+  /** Waits until every node finds the cluster healthy, with a layout for all four. */
+  ClusterStatus awaitHealth() {
+    return all().stream()
+        .map(
+            node ->
+                JoinedNodes.await(
+                    node,
+                    status ->
+                        status.healthy()
+                            && status.nodes().size() == 4
+                            && status.layout() != null
+                            && status.layout().behind().isEmpty()
+                            && status.groups().stream().allMatch(one -> one.voters().size() == 3)))
+        .toList()
+        .getLast();
+  }
+
+  static String id(StartedServer node) {
+    return DataFolder.openUnlocked(node.data()).nodeId();
+  }
+
+  /** Runs a command for the node's data folder; see {@link Coffer#run}. */
+  static String run(StartedServer at, String... words) {
+    return Coffer.run(
+        Stream.concat(Stream.of(words), Stream.of("--data", at.data().toString()))
+            .toArray(String[]::new));
+  }
+
+  @Override
+  public void close() throws ExecutionException {
+    nodes.close();
+  }
+}
