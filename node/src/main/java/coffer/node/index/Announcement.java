@@ -11,10 +11,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** The calls of a node without an index, through the seed nodes; above all its announcement. */
 public final class Announcement {
+  /** No bucket has this name, so the region answers with the group that takes new ones. */
+  private static final String NO_BUCKET = "-";
+
   private Announcement() {}
 
   /**
@@ -58,6 +62,22 @@ public final class Announcement {
         .call(BucketGroups.REGION, new IndexCall.Barrier(Optional.empty()), deadline);
   }
 
+  /**
+   * As {@link #awaitQuorums}, for the index nodes. It completes without them as long as they take
+   * no buckets. The region is asked for that, since the caller's own rows are of no use.
+   */
+  public static CompletionStage<?> awaitIndexNodes(
+      PeerCalls calls, List<Member> seeds, Duration deadline) {
+    var client = client(calls, seeds);
+    return client
+        .call(BucketGroups.REGION, new IndexCall.FindBucket(NO_BUCKET), deadline)
+        .thenCompose(
+            reply ->
+                reply instanceof IndexReply.Elsewhere(var group)
+                    ? client.call(group, new IndexCall.Barrier(Optional.empty()), deadline)
+                    : CompletableFuture.completedStage(reply));
+  }
+
   private static IndexClient client(PeerCalls calls, List<Member> seeds) {
     var known = List.copyOf(seeds);
     var directory = GroupDirectory.of(known);
@@ -66,7 +86,8 @@ public final class Announcement {
             Map.of(),
             calls,
             peer -> Optional.empty(),
-            group -> directory.holders(group, known),
+            // The list of members does not tell which of them are index nodes.
+            group -> group.equals(GroupDirectory.OBJECTS) ? known : directory.holders(group, known),
             IndexClient.Pauses.REAL,
             System::nanoTime));
   }

@@ -31,6 +31,11 @@ public final class ChosenReplica {
     toDelete = raft.resolve(prefix + ".delete");
   }
 
+  /** Whether a file in the folder of the logs belongs to it. Does not block. */
+  public boolean owns(String logFile) {
+    return logFile.startsWith(prefix);
+  }
+
   /** The folder of its rows. */
   Path rows() {
     return rows;

@@ -305,6 +305,11 @@ final class PeerEndpoint implements AutoCloseable {
     return succeeds(Announcement.awaitRegionQuorum(calls, others(), ANNOUNCED_MAX));
   }
 
+  /** As {@link #othersHaveQuorum}, for the index nodes; true if the cluster has none. */
+  boolean indexNodesHaveQuorum() {
+    return succeeds(Announcement.awaitIndexNodes(calls, others(), ANNOUNCED_MAX));
+  }
+
   private static boolean succeeds(CompletionStage<?> stage) {
     return stage.handle((answer, failure) -> failure == null).toCompletableFuture().join();
   }

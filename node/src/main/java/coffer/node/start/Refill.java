@@ -6,10 +6,12 @@ import coffer.node.config.StartException;
 import coffer.node.folder.part.Flaw;
 import coffer.node.folder.part.Part;
 import coffer.node.folder.part.StoreParts;
+import coffer.node.index.ChosenReplica;
 import coffer.node.index.IndexNode;
 import coffer.node.index.LoneZoneIndex;
 import coffer.node.index.history.GroupHistories;
 import coffer.node.index.log.DamagedLogException;
+import coffer.node.peer.placement.GroupDirectory;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Supplier;
@@ -118,6 +120,7 @@ final class Refill {
     if (!peering.othersHaveQuorum()) {
       throw refusal(why, "the other nodes have no quorum without this one");
     }
+    requireIndexNodes(why);
     try {
       peering.forgetReplicas();
       parts.discard(Part.LOG);
@@ -140,12 +143,22 @@ final class Refill {
       if (!peering.othersHaveRegionQuorum()) {
         throw refusal(why, "the other nodes have no quorum without this one");
       }
+      requireIndexNodes(why);
       peering.stopFounding();
       index.discardRegion();
+      // Only after the node's Raft peer id is gone, or it could vote under that with an empty log.
+      new ChosenReplica(folder.path(), GroupDirectory.OBJECTS).discard();
     } catch (IOException failed) {
       throw new StartException(why + "; cannot refill log and index: " + Reason.of(failed));
     }
     peering.announceNewReplicas();
+  }
+
+  /** Also without a replica in sight, which may be on the very disk that is not mounted. */
+  private void requireIndexNodes(String why) {
+    if (!peering.indexNodesHaveQuorum()) {
+      throw refusal(why, "the index nodes have no quorum without this node");
+    }
   }
 
   private static StartException refusal(String why, String obstacle) {

@@ -4,7 +4,9 @@ import coffer.kms.durable.DurableFile;
 import coffer.kms.rootkey.RootKeys;
 import coffer.node.config.DataFolder;
 import coffer.node.config.MirrorPaths;
+import coffer.node.index.ChosenReplica;
 import coffer.node.peer.SuccessorIds;
+import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.runtime.BadInodes;
 import coffer.node.storage.disk.Disk;
 import coffer.node.storage.drive.KnownDrives;
@@ -48,7 +50,7 @@ final class PartFiles {
       var lacks =
           switch (part) {
             case KEYS -> lackingKeys(folder, keyElsewhere);
-            case LOG -> firstAbsent(in, "peer").or(() -> lackingLog(in));
+            case LOG -> firstAbsent(in, "peer").or(() -> lackingLog(data));
             case INDEX -> firstAbsent(in, "region/CURRENT", "zone/CURRENT");
             case CHUNKS -> Disk.missingFolder(in).map(name -> "folder " + name);
           };
@@ -70,10 +72,13 @@ final class PartFiles {
    * The region and the zone have both files, and so has a third group once it is formed. Without
    * them a short log would pass for a whole one.
    */
-  private static Optional<String> lackingLog(Path raft) {
-    var names = Optional.ofNullable(raft.toFile().list()).map(List::of).orElse(List.of());
+  private static Optional<String> lackingLog(Path data) {
+    var names =
+        Optional.ofNullable(Part.LOG.in(data).toFile().list()).map(List::of).orElse(List.of());
+    var objects = new ChosenReplica(data, GroupDirectory.OBJECTS);
+    var ofScopes = names.stream().filter(name -> !objects.owns(name)).toList();
     return Stream.of(".formed", ".mark")
-        .filter(kind -> names.stream().filter(name -> name.endsWith(kind)).count() < 2)
+        .filter(kind -> ofScopes.stream().filter(name -> name.endsWith(kind)).count() < 2)
         .findFirst()
         .or(() -> Optional.of(".mark").filter(_ -> lacksMark(names)))
         .map(kind -> "file *" + kind + " for one of its groups");

@@ -11,6 +11,8 @@ import coffer.kms.rootkey.RootKeySource;
 import coffer.kms.rootkey.VitalFile;
 import coffer.node.config.DataFolder;
 import coffer.node.config.StartException;
+import coffer.node.index.log.raft.RaftFolder;
+import coffer.node.peer.placement.GroupDirectory;
 import coffer.worker.Workers;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -103,6 +105,16 @@ final class StorePartsTest {
     Files.createFile(data.resolve("raft/c.formed"));
     run(data);
     Files.delete(data.resolve("raft/a.mark"));
+    assertFlaw(Flaw.Missing.class, Part.LOG);
+  }
+
+  @Test
+  void logOfTheObjectsDoesNotStandInForThatOfTheRegion() throws IOException {
+    var objects = RaftFolder.groupId(GroupDirectory.OBJECTS).getUuid();
+    Files.createFile(data.resolve("raft/" + objects + ".mark"));
+    Files.createFile(data.resolve("raft/" + objects + ".formed"));
+    run(data);
+    Files.delete(data.resolve("raft/a.formed"));
     assertFlaw(Flaw.Missing.class, Part.LOG);
   }
 
