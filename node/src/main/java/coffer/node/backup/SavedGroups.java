@@ -79,7 +79,9 @@ public final class SavedGroups implements AutoCloseable {
   public static GroupDirectory directory(Manifest manifest) throws IOException {
     var groups = new ArrayList<GroupDirectory.Group>();
     for (var group : manifest.groups()) {
-      var scope = Scope.withId(Objects.requireNonNullElse(group.scope(), group.name()));
+      // The command of an earlier release saves the group of objects without its scope.
+      var implied = group.name().equals(GroupDirectory.OBJECTS) ? Manifest.REGION : group.name();
+      var scope = Scope.withId(Objects.requireNonNullElse(group.scope(), implied));
       if (scope.isEmpty()) {
         throw new IOException(
             "backup %s has the group %s, which this release cannot restore"

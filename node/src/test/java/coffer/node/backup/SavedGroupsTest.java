@@ -77,6 +77,12 @@ final class SavedGroupsTest {
   }
 
   @Test
+  void objectsThatAnEarlierCommandHasSavedAreOfTheRegion() throws IOException {
+    assertEquals(
+        2, SavedGroups.directory(withGroups("objects", "region")).in(new Scope.Region()).size());
+  }
+
+  @Test
   void groupOfAnUnknownScopeIsRefusedByName() throws IOException {
     assertEquals(
         new Scope.Zone("a"),

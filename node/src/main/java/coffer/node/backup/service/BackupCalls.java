@@ -11,6 +11,7 @@ import coffer.node.peer.PeerException;
 import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.placement.ChosenGroup;
 import coffer.node.peer.placement.ClusterMap;
+import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Scope;
@@ -116,7 +117,7 @@ final class BackupCalls {
         try {
           await(node.index().backup().caughtUp(group));
         } catch (IOException behind) {
-          // A node that has just got the role may take hours to fetch the rows.
+          // An index node that has been away may take hours to fetch the rows.
           if (forwarded || !groups.otherGroups().containsKey(group)) {
             throw behind;
           }
@@ -327,10 +328,15 @@ final class BackupCalls {
   }
 
   private boolean isSavedHere(String job, String group) {
-    return isHere(group) && !groups.isSavedElsewhere(job, group);
+    return hasReplica(group) && !groups.isSavedElsewhere(job, group);
   }
 
+  /** The replica of a node that takes up or gives up the role of an index node may lack any row. */
   private boolean isHere(String group) {
+    return group.equals(GroupDirectory.OBJECTS) ? node.index().holds(group) : hasReplica(group);
+  }
+
+  private boolean hasReplica(String group) {
     return node.index().backup().groups().contains(group);
   }
 

@@ -12,6 +12,7 @@ import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler;
 import coffer.node.peer.placement.ClusterView;
+import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.Scope;
 import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.BucketNames;
@@ -80,11 +81,17 @@ public final class StoreCheck implements PeerHandler {
     } else if (question.deep() && question.bucket() == null) {
       verifyMirrors(sink);
     }
-    var own = groups.stream().filter(rows -> concerns(question, rows.scope()));
-    here(own.toList(), question, sink);
-    for (var group : members.map().directory().placingOn(members.self())) {
+    // First, since the directory may lack a group until then.
+    catchUp(sink);
+    var directory = members.map().directory();
+    var own =
+        groups.stream()
+            .filter(rows -> concerns(question, rows.scope()) && isWhole(rows, directory))
+            .toList();
+    here(own, question, sink);
+    for (var group : directory.placingOn(members.self())) {
       if (concerns(question, group.scope())
-          && groups.stream().noneMatch(rows -> rows.group().equals(group.name()))) {
+          && own.stream().noneMatch(rows -> rows.group().equals(group.name()))) {
         there(
             members.all().stream().filter(group::isHeldBy).filter(this::isOther).toList(),
             path(question) + "/" + group.name(),
@@ -103,6 +110,12 @@ public final class StoreCheck implements PeerHandler {
             sink);
       }
     }
+  }
+
+  /** The replica of a node that takes up or gives up the role of an index node may lack any row. */
+  private boolean isWhole(GroupRows rows, GroupDirectory directory) {
+    return rows.group().equals(rows.scope().id())
+        || directory.find(rows.group()).filter(group -> group.isHeldBy(members.self())).isPresent();
   }
 
   private void verifyMirrors(CheckEvent.Sink sink) throws IOException {
@@ -136,12 +149,6 @@ public final class StoreCheck implements PeerHandler {
   private void here(List<GroupRows> own, Question.Check question, CheckEvent.Sink sink)
       throws IOException {
     try {
-      if (!isCurrent()) {
-        sink.accept(
-            new CheckEvent.Gap(
-                "the index on a node of zone %s may be out of date, because it cannot reach a leader"
-                    .formatted(members.self().zone())));
-      }
       for (var rows : own) {
         var holders = new Holders(copies, rows.scope(), members.map(), List.of());
         new GroupCheck(rows, holders, keyGone, question, sink).run();
@@ -152,14 +159,19 @@ public final class StoreCheck implements PeerHandler {
     }
   }
 
-  private boolean isCurrent() throws InterruptedException {
+  private void catchUp(CheckEvent.Sink sink) throws IOException {
     try {
       if (peers.isPresent()) {
         peers.get().barrier().get().toCompletableFuture().get();
       }
-      return true;
     } catch (ExecutionException leaderless) {
-      return false;
+      sink.accept(
+          new CheckEvent.Gap(
+              "the index on a node of zone %s may be out of date, because it cannot reach a leader"
+                  .formatted(members.self().zone())));
+    } catch (InterruptedException stopping) {
+      Thread.currentThread().interrupt();
+      throw new IOException("the node is stopping", stopping);
     }
   }
 
@@ -208,7 +220,7 @@ public final class StoreCheck implements PeerHandler {
       var question = StatusPage.parse(Base64.getUrlDecoder().decode(words[0]), Question.class);
       if (question instanceof Question.Check check) {
         return words.length == 1
-            ? CompletableFuture.completedStage(answer(groups.getLast(), check))
+            ? CompletableFuture.completedStage(answer(groups.getLast(), check, false))
             : answerIfCurrent(words[1], check);
       }
       return CompletableFuture.completedStage(new Answer.Refused(400, "not a check"));
@@ -229,15 +241,19 @@ public final class StoreCheck implements PeerHandler {
         .get()
         .handle(
             (_, behind) ->
-                behind == null
-                    ? answer(held.get(), check)
+                behind == null && isWhole(held.get(), members.map().directory())
+                    ? answer(held.get(), check, true)
                     : new Answer.Refused(503, "the replica is not current"));
   }
 
-  private Answer answer(GroupRows rows, Question.Check check) {
+  private Answer answer(GroupRows rows, Question.Check check, boolean caughtUp) {
     return new Answer.Streamed(
         out -> {
-          here(List.of(rows), check, event -> JsonLines.write(out, event));
+          CheckEvent.Sink sink = event -> JsonLines.write(out, event);
+          if (!caughtUp) {
+            catchUp(sink);
+          }
+          here(List.of(rows), check, sink);
           JsonLines.write(out, new CheckEvent.End());
         });
   }

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A check through the node {@code a}, while only {@code b} and {@code c} hold the objects. */
-final class StoreCheckTest implements Members, FakePeerCalls {
+final class StoreCheckTest implements FakePeerCalls {
   private static final String FINDING =
       "the row of bucket photos is damaged, so none of its objects is served";
 
@@ -91,9 +91,17 @@ final class StoreCheckTest implements Members, FakePeerCalls {
     assertEquals(List.of(), asked);
   }
 
-  private List<String> gaps(@Nullable String bucket) throws IOException {
+  @Test
+  void replicaThatIsBeingFilledIsNotTakenForTheGroup(@TempDir Path folder) throws IOException {
+    try (var empty = new IndexRows(folder)) {
+      var filling = new GroupRows("objects", new Scope.Region(), empty, () -> Doubts.NONE);
+      assertEquals(List.of(FINDING), gaps(null, filling));
+    }
+  }
+
+  private List<String> gaps(@Nullable String bucket, GroupRows... own) throws IOException {
     var gaps = new ArrayList<String>();
-    checkOn("a", List.of())
+    checkOn("a", List.of(own))
         .run(
             new Question.Check(bucket, false),
             event -> {
@@ -106,7 +114,9 @@ final class StoreCheckTest implements Members, FakePeerCalls {
 
   private StoreCheck checkOn(String node, List<GroupRows> rows) {
     var group = new GroupDirectory.Group("objects", new Scope.Region(), Set.of("b", "c"));
-    var map = new ClusterMap(all(), Set.of(), Map.of(), new GroupDirectory(List.of(group)));
+    var map =
+        new ClusterMap(
+            new Seen(node).all(), Set.of(), Map.of(), new GroupDirectory(List.of(group)));
     CompletionStage<Void> barrier =
         behind.contains(node)
             ? CompletableFuture.failedStage(new IllegalStateException("behind"))
@@ -115,7 +125,7 @@ final class StoreCheckTest implements Members, FakePeerCalls {
         rows,
         null,
         _ -> false,
-        ClusterView.of(this, () -> map),
+        ClusterView.of(new Seen(node), () -> map),
         Optional.of(new StoreCheck.Peers(this, () -> barrier)),
         Optional.empty());
   }
@@ -147,15 +157,18 @@ final class StoreCheckTest implements Members, FakePeerCalls {
     throw new UnsupportedOperationException();
   }
 
-  @Override
-  public Member self() {
-    return all().getFirst();
-  }
+  /** The members as one of them sees them. */
+  private record Seen(String node) implements Members {
+    @Override
+    public Member self() {
+      return byId(node).orElseThrow();
+    }
 
-  @Override
-  public List<Member> all() {
-    return Stream.of("a", "b", "c")
-        .map(id -> new Member(id, "z", "h", 1, id, Member.State.ACTIVE, ""))
-        .toList();
+    @Override
+    public List<Member> all() {
+      return Stream.of("a", "b", "c")
+          .map(id -> new Member(id, "z", "h", 1, id, Member.State.ACTIVE, ""))
+          .toList();
+    }
   }
 }
