@@ -36,6 +36,11 @@ final class RecoverCommand implements Runnable, Operator {
       description = "how long a node must be unreachable to count as lost (default: 30s)")
   private @Nullable String wait;
 
+  @Option(
+      names = "--without-index-nodes",
+      description = "if no index node survives: gives their buckets up, and recovers the others")
+  private boolean withoutIndexNodes;
+
   @Option(names = "--yes", description = "does not ask for confirmation")
   private boolean yes;
 
@@ -58,6 +63,11 @@ final class RecoverCommand implements Runnable, Operator {
   @Override
   public void requireConsent() {
     requireConsent(yes);
+  }
+
+  @Override
+  public boolean givesUpIndexNodes() {
+    return withoutIndexNodes;
   }
 
   static void requireConsent(boolean yes) {

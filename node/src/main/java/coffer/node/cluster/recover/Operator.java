@@ -11,4 +11,9 @@ public interface Operator {
    * @throws coffer.node.config.StartException unless the answer is yes
    */
   void requireConsent();
+
+  /** Whether the other groups are to be recovered even if no index node survives. */
+  default boolean givesUpIndexNodes() {
+    return false;
+  }
 }

@@ -2,6 +2,7 @@ package coffer.node.cluster.recover;
 
 import coffer.node.cluster.recover.RecoveryPlan.LostGroup;
 import coffer.node.peer.Member;
+import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.Scope;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +48,10 @@ final class PlanText {
     lines.add("What may be lost:");
     plan.lost()
         .forEach(group -> lines.add("  " + loss(group, plan.directory().scopeOf(group.name()))));
+    for (var group : plan.gone()) {
+      lines.add(
+          "  ALL buckets of the group " + group.group() + ", since no survivor has its index");
+    }
     for (var zone : plan.silentZones()) {
       if (plan.removed().stream().anyMatch(member -> member.zone().equals(zone))) {
         lines.add("  ALL directory buckets of " + zone + ", since none of its nodes answers");
@@ -65,7 +70,7 @@ final class PlanText {
     return lines;
   }
 
-  /** Why nothing can be recovered while no survivor has the rows of a group. */
+  /** Why nothing is recovered while no survivor has the rows of a group. */
   static String refusal(RecoveryPlan plan, Survivor.Chosen group) {
     var silent =
         plan.silent().stream()
@@ -73,14 +78,31 @@ final class PlanText {
             .map(PlanText::name)
             .toList();
     return ("no survivor has the index of the group %s, and the blobs on the other nodes cannot be"
-            + " read without it. %s: see \"Restore into a cluster\" in docs/operate/backup.md;"
+            + " read without it. %s: see \"Restore into a cluster\" in docs/operate/backup.md%s;"
             + " nothing was changed")
         .formatted(
             group.group(),
             silent.isEmpty()
                 ? "Restore a backup into a new cluster"
                 : "Start %s and run coffer recover again, or else restore a backup into a new cluster"
-                    .formatted(String.join(" or ", silent)));
+                    .formatted(String.join(" or ", silent)),
+            plan.lost().isEmpty()
+                ? ""
+                : ". To give those buckets up and copy the others out, add --without-index-nodes");
+  }
+
+  /** The last words of a recovery that has formed its quorums. */
+  static String outcome(RecoveryPlan plan) {
+    if (!plan.gone().isEmpty()) {
+      return "coffer: recovered without the index nodes. The cluster takes no new general purpose"
+          + " buckets, and will not become healthy: copy the other buckets to a new one";
+    }
+    boolean indexNodes =
+        plan.directory().find(GroupDirectory.OBJECTS).stream()
+            .anyMatch(group -> plan.removed().stream().anyMatch(group::isHeldBy));
+    return "coffer: recovered. Join nodes in place of the lost ones, with empty data folders and"
+               + " any drives that are left of them. Then run "
+        + (indexNodes ? "coffer index set and coffer check" : "coffer check");
   }
 
   private static String loss(LostGroup group, Scope scope) {

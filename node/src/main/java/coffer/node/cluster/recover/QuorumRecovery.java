@@ -56,7 +56,7 @@ final class QuorumRecovery {
             .formatted(patience.toSeconds()));
     var plan = plan(nodeId, patience, found -> found.silent().isEmpty());
     PlanText.holdings(plan).forEach(operator::tell);
-    if (!plan.gone().isEmpty()) {
+    if (!plan.gone().isEmpty() && (plan.lost().isEmpty() || !operator.givesUpIndexNodes())) {
       throw new StartException(PlanText.refusal(plan, plan.gone().getFirst()));
     }
     if (plan.lost().isEmpty()) {
@@ -156,9 +156,7 @@ final class QuorumRecovery {
           "the new quorum is not complete yet. The survivors continue automatically: see coffer"
               + " status and their logs");
     }
-    operator.tell(
-        "coffer: recovered. Join nodes in place of the lost ones, with empty data folders and any"
-            + " drives that are left of them. Then run coffer check");
+    operator.tell(PlanText.outcome(plan));
   }
 
   private static NewQuorum quorum(LostGroup group) {

@@ -81,7 +81,8 @@ record RecoveryPlan(
             .filter(each -> each.replica(group).isPresent())
             .filter(each -> chosen.stream().noneMatch(seats -> seats.isClosingOn(each)))
             .toList();
-    if (holders.isEmpty()) {
+    // With a quorum of replicas that lack the rows, the nodes would sweep the group's blobs.
+    if (holders.isEmpty() || chosen.stream().anyMatch(seats -> isGone(seats, survivors))) {
       return Optional.empty();
     }
     var source = mostAdvanced(group, holders);
@@ -165,9 +166,11 @@ record RecoveryPlan(
 
   /** The groups on chosen nodes of which no survivor has the rows. */
   List<Survivor.Chosen> gone() {
-    return chosen(survivors).stream()
-        .filter(group -> survivors.stream().noneMatch(group::survivesOn))
-        .toList();
+    return chosen(survivors).stream().filter(group -> isGone(group, survivors)).toList();
+  }
+
+  private static boolean isGone(Survivor.Chosen group, List<Survivor> survivors) {
+    return survivors.stream().noneMatch(group::survivesOn);
   }
 
   /** Whether both would do the same. */

@@ -48,6 +48,7 @@ final class QuorumRecoveryTest {
   private final List<String> steps = new ArrayList<>();
   private final Map<String, List<Phase>> phases = new HashMap<>();
   private final List<Survivor.Chosen> chosen = new ArrayList<>();
+  private boolean withoutIndexNodes;
 
   @Test
   void survivorThatFallsSilentInItsRestartIsNotFenced() {
@@ -90,7 +91,13 @@ final class QuorumRecoveryTest {
     assertTrue(refusal.startsWith("no survivor has the index of the group objects"), refusal);
     assertTrue(refusal.contains("Start zone/c or zone/d or zone/e"), refusal);
     assertTrue(refusal.contains("restore a backup"), refusal);
+    assertTrue(refusal.contains("--without-index-nodes"), refusal);
     assertEquals(List.of(), steps);
+
+    withoutIndexNodes = true;
+    assertEquals("not confirmed", refusal(Duration.ZERO, Duration.ZERO, false));
+    assertEquals(LOST, fenced());
+    assertTrue(told.stream().anyMatch(line -> line.contains("ALL buckets of the group objects")));
   }
 
   /** One phase for each time that the node is asked; it stays in the last one. */
@@ -108,6 +115,11 @@ final class QuorumRecoveryTest {
           @Override
           public void tell(String line) {
             told.add(line);
+          }
+
+          @Override
+          public boolean givesUpIndexNodes() {
+            return withoutIndexNodes;
           }
 
           @Override

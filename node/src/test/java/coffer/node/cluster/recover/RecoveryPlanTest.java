@@ -248,6 +248,7 @@ final class RecoveryPlanTest {
     var plan =
         plan(with(survivor("a1"), seats, log(INDEX_NODES, at(1, 2))), with(survivor("c1"), seats));
     assertEquals(List.of("objects"), plan.gone().stream().map(Survivor.Chosen::group).toList());
+    assertFalse(lost(plan).contains("objects"));
   }
 
   @Test
