@@ -27,6 +27,15 @@ final class IndexCluster implements AutoCloseable {
 
   /** Returns once the index nodes take buckets. */
   static IndexCluster start(Path folder) throws Exception {
+    return start(folder, List.of(EARLIER_BUCKET));
+  }
+
+  /** Without any bucket. The first node takes the keys in {@code first}, if that folder exists. */
+  static IndexCluster startEmpty(Path folder) throws Exception {
+    return start(folder, List.of());
+  }
+
+  private static IndexCluster start(Path folder, List<String> earlier) throws Exception {
     var settings =
         Files.writeString(
             folder.resolve("coffer.conf"),
@@ -37,7 +46,7 @@ final class IndexCluster implements AutoCloseable {
       cluster.nodes.join(ZONE, ZONE, ZONE);
       cluster.awaitHealth();
       try (var s3 = cluster.nodes.first().s3()) {
-        s3.createBucket(b -> b.bucket(EARLIER_BUCKET));
+        earlier.forEach(bucket -> s3.createBucket(b -> b.bucket(bucket)));
       }
       cluster.choose(cluster.all().subList(1, 4));
       return cluster;
@@ -45,6 +54,11 @@ final class IndexCluster implements AutoCloseable {
       cluster.close();
       throw failed;
     }
+  }
+
+  /** For a test that adds or removes nodes. */
+  JoinedNodes nodes() {
+    return nodes;
   }
 
   List<StartedServer> all() {
