@@ -1,5 +1,6 @@
 package coffer.simulation;
 
+import coffer.simulation.cluster.IndexPlan;
 import coffer.simulation.fault.Fault;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.LongStream;
@@ -17,7 +19,7 @@ import java.util.stream.Stream;
 /** The arguments of a simulation, each of the form {@code name=value}. The manual lists them. */
 record Options(Map<String, String> values) {
   private static final Set<String> NAMES =
-      Set.of("seeds", "nodes", "zones", "faults", "steps", "bugs", "shorten", "log");
+      Set.of("seeds", "nodes", "zones", "index", "faults", "steps", "bugs", "shorten", "log");
 
   static Options parse(List<String> arguments) {
     var values = new TreeMap<String, String>();
@@ -51,6 +53,24 @@ record Options(Map<String, String> values) {
     return values.containsKey("faults")
         ? words("faults").map(Fault::valueOf).toList()
         : bug.map(PastBug::faults).orElse(List.of(Fault.values()));
+  }
+
+  /**
+   * @param random is used for nothing else, so that a seed without index nodes keeps its path
+   */
+  IndexPlan index(RandomGenerator random) {
+    var any = random.nextInt(3) > 0 ? IndexPlan.FIRST : IndexPlan.LATER;
+    boolean bySeed = random.nextInt(3) == 0 && bugs().isEmpty();
+    boolean byFaults =
+        !"all".equals(values.get("faults"))
+            && words("faults").map(Fault::valueOf).anyMatch(Fault::needsIndexNodes);
+    return switch (values.getOrDefault("index", bySeed || byFaults ? "on" : "off")) {
+      case "off" -> IndexPlan.OFF;
+      case "on" -> any;
+      case "first" -> IndexPlan.FIRST;
+      case "later" -> IndexPlan.LATER;
+      default -> throw new IllegalArgumentException("index must be on, off, first or later");
+    };
   }
 
   boolean includesStep(long number) {

@@ -5,6 +5,7 @@ import coffer.simulation.check.Checks;
 import coffer.simulation.check.Coverage;
 import coffer.simulation.check.RemoteLists;
 import coffer.simulation.client.Clients;
+import coffer.simulation.cluster.IndexPlan;
 import coffer.simulation.cluster.SimulatedCluster;
 import coffer.simulation.cluster.Time;
 import coffer.simulation.cluster.Violation;
@@ -93,6 +94,12 @@ final class Run {
   private void execute() throws IOException {
     cluster.form(new SplittableRandom(scenario.seed()));
     checks.requireHealth();
+    if (scenario.setup().index() == IndexPlan.FIRST) {
+      clients.createEarlierBucket();
+      begin(new Step(0, 0, Fault.INDEX_NODES, ~scenario.seed(), Duration.ZERO, Duration.ZERO))
+          .join();
+      checks.requireHealth();
+    }
     clients.start();
     recover();
     scenario.steps().stream()

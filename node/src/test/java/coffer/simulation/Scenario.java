@@ -1,5 +1,6 @@
 package coffer.simulation;
 
+import coffer.simulation.cluster.IndexPlan;
 import coffer.simulation.cluster.Setup;
 import coffer.simulation.fault.Fault;
 import coffer.simulation.limit.Shrinking;
@@ -29,6 +30,7 @@ record Scenario(long seed, Setup setup, List<Step> steps) {
     var random = new SplittableRandom(seed);
     var forSetup = random.split();
     var kinds = new ArrayList<>(options.faults(bug));
+    kinds.removeIf(Fault::needsIndexNodes);
     Collections.shuffle(kinds, random);
     kinds.subList(Math.min(kinds.size(), random.nextInt(4, 16)), kinds.size()).clear();
     var forLimits = new SplittableRandom(Long.reverse(seed));
@@ -46,6 +48,12 @@ record Scenario(long seed, Setup setup, List<Step> steps) {
     var setup =
         Setup.random(
             forSetup, options.number("nodes", seed), options.number("zones", seed), shrinking);
+    var forIndex = new SplittableRandom(Long.reverse(~seed));
+    var plan = options.index(forIndex);
+    if (plan != IndexPlan.OFF) {
+      setup = setup.with(plan, forIndex);
+      options.faults(bug).stream().filter(Fault::needsIndexNodes).forEach(kinds::add);
+    }
     int pauseMillisMax = 1_500 << random.nextInt(3);
     var steps = new ArrayList<Step>();
     int round = 0;

@@ -3,6 +3,7 @@ package coffer.simulation;
 import coffer.node.runtime.dispatch.CarrierWatch;
 import coffer.simulation.check.Coverage;
 import coffer.simulation.check.LogWatch;
+import coffer.simulation.cluster.IndexPlan;
 import coffer.simulation.cluster.Violation;
 import coffer.simulation.jvm.Internals;
 import coffer.simulation.scheduler.Watchdog;
@@ -71,10 +72,11 @@ public final class Seeds {
     // Only a full collection frees the direct buffers of the killed nodes.
     System.gc();
     System.out.printf(
-        "seed %d %s: %d nodes, %d faults, %d requests, %d simulated seconds, trace %016x%n",
+        "seed %d %s: %d nodes%s, %d faults, %d requests, %d simulated seconds, trace %016x%n",
         scenario.seed(),
         result.failure().isEmpty() ? "passed" : "FAILED",
         scenario.setup().nodes(),
+        scenario.setup().index() == IndexPlan.OFF ? "" : " with index nodes",
         result.faults().size(),
         result.requests(),
         result.simulated().toSeconds(),

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 @Tag("slow")
 final class SeedsTest {
   private static final String ARGUMENTS = "coffer.simulation";
-  private static final String SHORT = "nodes=3 faults=all steps=1-8 shorten=0";
+  private static final String SHORT = "nodes=3 index=off faults=all steps=1-8 shorten=0";
 
   /**
    * One test, because each JVM takes ten seconds to warm up. In the second JVM the seed runs after

@@ -5,6 +5,7 @@ import coffer.node.backup.SimulatedBackupSocket;
 import coffer.node.peer.SimulatedPeerPort;
 import coffer.simulation.check.Coverage;
 import coffer.simulation.check.RareBranch;
+import coffer.simulation.cluster.CrashPoint;
 import coffer.simulation.jvm.Patch;
 import coffer.simulation.jvm.PatchedJvm;
 import coffer.simulation.jvm.Site;
@@ -98,6 +99,7 @@ final class Simulation {
   static List<Patch> patches(List<PastBug> bugs, Coverage coverage) {
     var patches = new ArrayList<Patch>();
     Stream.of(RareBranch.values()).forEach(branch -> patches.add(branch.countedIn(coverage)));
+    Stream.of(CrashPoint.values()).map(CrashPoint::patch).forEach(patches::add);
     Stream.of(Limit.values()).flatMap(Limit::patches).forEach(patches::add);
     bugs.forEach(bug -> patches.addAll(bug.patches()));
     STAND_INS.forEach(type -> patches.addAll(Patch.declaredIn(type)));

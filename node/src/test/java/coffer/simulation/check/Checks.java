@@ -37,6 +37,18 @@ public record Checks(SimulatedCluster cluster, Clients clients, Coverage coverag
     clients.requireConsistentHistories();
     requireHealth();
     requireTrueTolerance();
+    if (cluster.hasIndexNodes()) {
+      Time.require("only the index nodes hold the rows of objects", NOTICE_MAX, this::strayRows);
+    }
+  }
+
+  private List<String> strayRows() {
+    var ofRegion = StorageNodes.ofRegion(clients.generalPurposeBuckets(cluster.any()));
+    var held = StorageNodes.of(cluster.nodes());
+    if (held.nodes().stream().anyMatch(node -> !node.chosen())) {
+      coverage.reached("check: a storage node was searched for the rows of objects");
+    }
+    return held.differences(ofRegion);
   }
 
   public void requireHealth() {

@@ -12,13 +12,14 @@ import coffer.node.peer.placement.GroupDirectory;
 import coffer.simulation.cluster.SimulatedCluster;
 import coffer.simulation.cluster.Time;
 import coffer.simulation.cluster.Violation;
+import coffer.simulation.scheduler.Scheduler;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 
 /**
- * Compares a node's own list of the region's blobs with what the other nodes tell it, as they would
- * tell a node without the rows. The repair and the sweep still go by the own list.
+ * Compares a node's own list of a group's blobs with what the other nodes tell it, as they would
+ * tell a node without the rows.
  */
 public record RemoteLists(SimulatedCluster cluster, Coverage coverage) {
   private static final Duration ANSWER_MAX = Duration.ofMinutes(5);
@@ -46,7 +47,7 @@ public record RemoteLists(SimulatedCluster cluster, Coverage coverage) {
   private List<String> compare(IndexNode index, Purpose purpose) {
     ListComparison.Result result;
     try {
-      result = comparison(index, purpose).compare();
+      result = comparison(index, group(index), purpose).compare();
     } catch (IllegalStateException unanswered) {
       coverage.reached("check: a remote list for " + purpose + " gave no answer");
       return List.of(Reason.of(unanswered));
@@ -59,13 +60,21 @@ public record RemoteLists(SimulatedCluster cluster, Coverage coverage) {
     return List.of();
   }
 
-  private static ListComparison comparison(IndexNode index, Purpose purpose) {
-    var rows = GroupRows.of(index).getFirst();
+  /** An index node compares the list of its own group in half of the cases. */
+  private static String group(IndexNode index) {
+    return index.holds(GroupDirectory.OBJECTS) && Scheduler.current().random().nextBoolean()
+        ? GroupDirectory.OBJECTS
+        : "region";
+  }
+
+  private static ListComparison comparison(IndexNode index, String group, Purpose purpose) {
+    var rows =
+        GroupRows.of(index).stream().filter(of -> of.group().equals(group)).findAny().orElseThrow();
     var others = new HashSet<>(index.directory().find(rows.group()).orElseThrow().holders());
     others.remove(index.view().self().nodeId());
-    var applier = index.replicas().getFirst().rows();
+    var applier = index.replica(group).orElseThrow().rows();
     return new ListComparison(
-        new GroupBlobList(rows, index::regionCaughtUp),
+        new GroupBlobList(rows, group.equals("region") ? index::regionCaughtUp : index::caughtUp),
         () -> applier.applied().index(),
         GroupBlobLists.remote(
             index, new GroupDirectory.Group(rows.group(), rows.scope(), others), purpose),

@@ -2,7 +2,9 @@ package coffer.simulation.client;
 
 import static coffer.simulation.client.Requests.AVAILABLE_WITHIN;
 
+import coffer.node.peer.placement.BucketHome;
 import coffer.node.peer.placement.Scope;
+import coffer.simulation.cluster.IndexPlan;
 import coffer.simulation.cluster.SimulatedCluster;
 import coffer.simulation.cluster.SimulatedNode;
 import coffer.simulation.cluster.Time;
@@ -12,7 +14,6 @@ import coffer.simulation.scheduler.SimulatedProcess;
 import coffer.simulation.standin.ClientPort;
 import coffer.store.Failure;
 import coffer.store.bucket.Bucket;
-import coffer.store.bucket.BucketConfiguration;
 import coffer.store.bucket.BucketKind;
 import coffer.store.object.ObjectInfo;
 import java.time.Duration;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 /** Writes, reads, deletes and re-encrypts objects through random nodes, and records the answers. */
 public final class Clients {
@@ -36,6 +38,9 @@ public final class Clients {
   /** Half of all requests go to so many keys, so that they race. The others keep data for long. */
   private static final int HOT_KEYS = 3;
 
+  /** The keys of the bucket that is in another group than {@link #BUCKET}. */
+  private static final int OTHER_KEYS = 8;
+
   private static final int LARGE_BYTES = 9 << 20;
 
   private final SimulatedCluster cluster;
@@ -45,9 +50,13 @@ public final class Clients {
   private final Map<Key, Register> histories = new LinkedHashMap<>();
   private final Map<Key, Stored> lastWritten = new HashMap<>();
   private final Requests requests = new Requests();
+  private final BucketClient names;
   private Optional<VersionClient> versions = Optional.empty();
+  private Optional<Bucket> earlier = Optional.empty();
+  private int bucketsCreated;
+  private boolean hasLaterBucket;
   private int values;
-  private boolean paused;
+  private boolean paused = true;
   private boolean hasAbandoned;
 
   private record Stored(int value, String etag) {}
@@ -55,6 +64,7 @@ public final class Clients {
   public Clients(SimulatedCluster cluster, RandomGenerator random) {
     this.cluster = cluster;
     this.random = random;
+    names = new BucketClient(cluster, requests, random);
   }
 
   /** Creates the buckets and objects, and then sends requests in the background. */
@@ -73,6 +83,11 @@ public final class Clients {
       histories.put(key, new Register());
       requireWritable(key, List.of());
     }
+    if (earlier.isPresent()) {
+      requireOnIndexNodes(buckets.getFirst());
+      use(earlier.get());
+    }
+    paused = false;
     int pauseMillisMax = 1_000 << random.nextInt(3);
     SimulatedProcess.current()
         .spawn(
@@ -85,24 +100,61 @@ public final class Clients {
   }
 
   private Bucket createBucket(String name, BucketKind kind, Optional<String> zone) {
-    var id = "%032x".formatted(buckets.size() + 1);
-    var bucket =
-        new Bucket(
-            name,
-            kind,
-            id,
-            Key.ACCOUNT,
-            Key.REGION,
-            zone,
-            zone.map(_ -> "AvailabilityZone"),
-            Scheduler.EPOCH,
-            BucketConfiguration.INITIAL,
-            1);
+    return create(Key.newBucket(name, ++bucketsCreated, kind, zone), AVAILABLE_WITHIN);
+  }
+
+  /** Returns the bucket as it is stored, which names its group if that is not its scope's. */
+  private Bucket create(Bucket bucket, Duration limit) {
+    var goal = "a bucket can be created";
     Time.retry(
-        "a bucket can be created",
-        AVAILABLE_WITHIN,
+        goal,
+        limit,
         () -> cluster.any().ask(node -> Key.await(Key.stores(node).buckets().create(bucket))));
-    return bucket;
+    return cluster.setup().index() == IndexPlan.OFF
+        ? bucket
+        : Time.retry(goal, limit, () -> cluster.any().ask(on -> Key.findBucket(on, bucket.name())));
+  }
+
+  /** Creates a bucket that stays in the region's group. Call it before index nodes are chosen. */
+  public void createEarlierBucket() {
+    var bucket = createBucket("earlier", BucketKind.GENERAL_PURPOSE, Optional.empty());
+    otherKeys(bucket).forEach(key -> requireWritable(key, List.of()));
+    earlier = Optional.of(bucket);
+  }
+
+  /** Adds a bucket on the index nodes, unless the usual ones are there or will be. */
+  public void useIndexNodes(Duration limit) {
+    if (cluster.setup().index() == IndexPlan.LATER && !hasLaterBucket) {
+      hasLaterBucket = true;
+      var kind = BucketKind.GENERAL_PURPOSE;
+      var bucket = create(Key.newBucket("later", ++bucketsCreated, kind, Optional.empty()), limit);
+      requireOnIndexNodes(bucket);
+      use(bucket);
+    }
+  }
+
+  private static void requireOnIndexNodes(Bucket bucket) {
+    Violation.unlessEmpty(
+        "the index nodes take new buckets",
+        BucketHome.named(bucket).isPresent() ? List.of() : List.of(bucket.name()));
+  }
+
+  /** Sends requests to a further bucket from now on. One of its keys becomes a hot one. */
+  private void use(Bucket bucket) {
+    var others = otherKeys(bucket);
+    buckets.add(bucket);
+    keys.addAll(HOT_KEYS - 1, others);
+  }
+
+  private List<Key> otherKeys(Bucket bucket) {
+    var others = IntStream.range(0, OTHER_KEYS).mapToObj(n -> new Key(bucket, "key" + n)).toList();
+    others.forEach(key -> histories.putIfAbsent(key, new Register()));
+    return others;
+  }
+
+  /** As {@link BucketClient#createAndDelete}. */
+  public void createAndDeleteBucket(Duration limit) {
+    names.createAndDelete(limit);
   }
 
   /** Begins a random request, unless the clients are paused. */
@@ -110,11 +162,15 @@ public final class Clients {
     if (paused) {
       return;
     }
+    if (cluster.setup().index() != IndexPlan.OFF && random.nextInt(8) == 0) {
+      names.sendAny(through);
+      return;
+    }
     if (random.nextInt(3) == 0) {
       versions.ifPresent(client -> client.sendAny(through));
       return;
     }
-    var key = keys.get(random.nextInt(random.nextBoolean() ? HOT_KEYS : KEYS));
+    var key = keys.get(random.nextInt(random.nextBoolean() ? HOT_KEYS : keys.size()));
     var content = Content.random(++values, random);
     switch (random.nextInt(12)) {
       case 0, 1, 2 -> write(through, key, content.value(), node -> key.put(node, content));
@@ -238,7 +294,7 @@ public final class Clients {
     var goal = "a restored object can be read and deleted";
     var copies =
         Time.retry(goal, limit, () -> cluster.any().ask(node -> Key.findBucket(node, bucket)));
-    for (var key : keys) {
+    for (var key : List.copyOf(keys)) {
       if (key.bucket().name().equals(BUCKET)) {
         var copy = new Key(copies, key.name());
         int value = Time.retry(goal, limit, () -> cluster.any().ask(copy::read));
@@ -275,7 +331,10 @@ public final class Clients {
           AVAILABLE_WITHIN,
           () -> read(cluster.anyBut(avoided), key).join());
     }
-    keys.stream().limit(buckets.size()).forEach(key -> requireWritable(key, avoided));
+    for (var bucket : buckets) {
+      var first = keys.stream().filter(key -> key.bucket().equals(bucket)).findFirst();
+      requireWritable(first.orElseThrow(), avoided);
+    }
   }
 
   private void requireWritable(Key key, List<SimulatedNode> avoided) {
@@ -292,6 +351,7 @@ public final class Clients {
   /** Call this while no request is in progress. */
   public void requireConsistentHistories() {
     versions.ifPresent(VersionClient::requireExplained);
+    names.requireLinearizable();
     histories.forEach(
         (key, history) ->
             Violation.unlessEmpty(
@@ -299,6 +359,10 @@ public final class Clients {
                 history.counterexample().stream()
                     .map(operation -> key + ": " + operation)
                     .toList()));
+  }
+
+  public List<Bucket> generalPurposeBuckets(SimulatedNode through) {
+    return through.ask(Key::generalPurposeBuckets);
   }
 
   /** The blobs of all objects, with their scopes. */

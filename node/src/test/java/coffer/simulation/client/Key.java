@@ -5,8 +5,10 @@ import coffer.node.index.IndexNode;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.ObjectRecord;
 import coffer.policy.Principal;
+import coffer.simulation.scheduler.Scheduler;
 import coffer.simulation.scheduler.SimulatedProcess;
 import coffer.store.bucket.Bucket;
+import coffer.store.bucket.BucketConfiguration;
 import coffer.store.bucket.BucketKind;
 import coffer.store.encryption.ObjectEncryption;
 import coffer.store.object.ObjectInfo;
@@ -54,6 +56,20 @@ record Key(Bucket bucket, String name, Optional<String> versionId) {
 
   static <T> T await(CompletionStage<T> stage) {
     return stage.toCompletableFuture().join();
+  }
+
+  static Bucket newBucket(String name, int number, BucketKind kind, Optional<String> zone) {
+    return new Bucket(
+        name,
+        kind,
+        "%032x".formatted(number),
+        ACCOUNT,
+        REGION,
+        zone,
+        zone.map(_ -> "AvailabilityZone"),
+        Scheduler.EPOCH,
+        BucketConfiguration.INITIAL,
+        1);
   }
 
   static Bucket findBucket(SimulatedProcess node, String name) {

@@ -21,7 +21,8 @@ public record Setup(
     int garbageIntervalSeconds,
     int quarantineSeconds,
     int logEntries,
-    Shrinking shrinking) {
+    Shrinking shrinking,
+    IndexPlan index) {
 
   /** Chooses mostly small clusters, which cost less and have less to spare. */
   public static Setup random(
@@ -43,7 +44,25 @@ public record Setup(
         random.nextInt(2, 10),
         random.nextInt(60, 90),
         random.nextBoolean() ? 20_000 : 16 << random.nextInt(4),
-        shrinking);
+        shrinking,
+        IndexPlan.OFF);
+  }
+
+  /** The same cluster with index nodes. A blob that is wrongly taken for an orphan is soon gone. */
+  public Setup with(IndexPlan plan, RandomGenerator random) {
+    return new Setup(
+        nodes,
+        zones,
+        drivesMin,
+        drivesMax,
+        latencyMillis,
+        outAfterSeconds,
+        graceSeconds,
+        garbageIntervalSeconds,
+        random.nextInt(1, 10),
+        logEntries,
+        shrinking,
+        plan);
   }
 
   /** The text of the nodes' configuration file. */

@@ -1,6 +1,7 @@
 package coffer.simulation.cluster;
 
 import coffer.node.index.IndexNode;
+import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.start.ClusterFolder;
 import coffer.simulation.machine.Host;
 import coffer.simulation.machine.Network;
@@ -23,6 +24,7 @@ public final class SimulatedCluster {
   private final Network network;
   private final Consumer<String> report;
   private final List<SimulatedNode> nodes = new ArrayList<>();
+  private final CrashPoint.Watchers watchers = new CrashPoint.Watchers();
   private List<String> invitation = List.of();
   private int hostsCreated;
   private Duration garbageHold = Duration.ZERO;
@@ -60,7 +62,7 @@ public final class SimulatedCluster {
     for (int drive = 0; drive < drives; drive++) {
       host.addDevice(driveBytes(random));
     }
-    var node = new SimulatedNode(host, zone, setup, this::joinOptions, report);
+    var node = new SimulatedNode(host, zone, setup, this::joinOptions, report, watchers);
     nodes.add(node);
     node.start();
     return node;
@@ -104,14 +106,27 @@ public final class SimulatedCluster {
     return choices.get(Scheduler.current().random().nextInt(choices.size()));
   }
 
-  /** A node that believes that it leads the region's group. */
-  public Optional<SimulatedNode> leader() {
+  /** A node that believes that it leads the group. */
+  public Optional<SimulatedNode> leader(String group) {
     return nodes.stream()
-        .filter(SimulatedNode::serves)
-        .filter(
-            node ->
-                node.host().process().orElseThrow().get(IndexNode.class).index().leads("region"))
+        .filter(node -> node.serves() && index(node).index().leads(group))
         .findFirst();
+  }
+
+  /** Whether a node that serves knows that the index nodes take buckets. */
+  public boolean hasIndexNodes() {
+    return setup.index() != IndexPlan.OFF
+        && nodes.stream()
+            .filter(SimulatedNode::serves)
+            .anyMatch(node -> index(node).chosenGroups().isReady(GroupDirectory.OBJECTS));
+  }
+
+  private static IndexNode index(SimulatedNode serving) {
+    return serving.host().process().orElseThrow().get(IndexNode.class);
+  }
+
+  public CrashPoint.Watchers watchers() {
+    return watchers;
   }
 
   public List<SimulatedNode> nodes() {

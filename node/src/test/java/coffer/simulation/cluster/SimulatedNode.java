@@ -60,6 +60,7 @@ public final class SimulatedNode {
   private final Setup setup;
   private final Supplier<List<String>> joinOptions;
   private final NodeLimits limits;
+  private final CrashPoint.Watchers watchers;
   private List<Device> configured;
   private boolean enabled;
   private String id = "";
@@ -70,8 +71,10 @@ public final class SimulatedNode {
       String zone,
       Setup setup,
       Supplier<List<String>> joinOptions,
-      Consumer<String> report)
+      Consumer<String> report,
+      CrashPoint.Watchers watchers)
       throws IOException {
+    this.watchers = watchers;
     this.host = host;
     this.zone = zone;
     this.setup = setup;
@@ -110,6 +113,7 @@ public final class SimulatedNode {
       var process = host.newProcess();
       process.put(RatisPatches.LogLength.class, new RatisPatches.LogLength(setup.logEntries()));
       process.put(NodeLimits.class, limits);
+      process.put(CrashPoint.Watchers.class, watchers);
       setup
           .shrinking()
           .periods()

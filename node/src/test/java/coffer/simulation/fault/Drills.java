@@ -62,7 +62,7 @@ final class Drills {
   }
 
   static void freezeLeader(Injection fault) {
-    var leader = fault.cluster.leader().orElseGet(fault::victim);
+    var leader = fault.cluster.leader(fault.group()).orElseGet(fault::victim);
     var device = leader.host().devices().getFirst();
     fault.begin(device);
     device.setMode(Device.Mode.FROZEN);
@@ -71,7 +71,7 @@ final class Drills {
   }
 
   static void blockCallsOfLeader(Injection fault) {
-    var leader = fault.cluster.leader().orElseGet(fault::victim);
+    var leader = fault.cluster.leader(fault.group()).orElseGet(fault::victim);
     var cut =
         new Network.Cut(
             route -> route.touches(leader.host()) && route.port() == SimulatedNode.PORT);
@@ -84,9 +84,11 @@ final class Drills {
   static void pauseLeader(Injection fault) {
     // A leader that has just been elected may still hand over for other reasons.
     Time.sleep(TERM);
-    var leader = fault.cluster.leader().orElseGet(fault::victim);
+    var group = fault.group();
+    var leader = fault.cluster.leader(group).orElseGet(fault::victim);
     var process = leader.host().process().orElseThrow();
-    var log = process.get(IndexNode.class).replicas().getFirst().log();
+    var index = process.get(IndexNode.class);
+    var log = index.replica(group).orElseGet(index.replicas()::getFirst).log();
     fault.begin(leader);
     var before = log.leadership();
     process.pause();
@@ -143,23 +145,24 @@ final class Drills {
    */
   static void holdElections(Injection fault) {
     var cluster = fault.cluster;
-    fault.begin("the region");
+    var group = fault.group();
+    fault.begin("the group " + group);
     var elections = Scheduler.current().newProcess("test");
     elections.spawn(
         () -> {
           while (true) {
-            cluster.leader().ifPresent(leader -> leader.send(node -> resign(fault, node)));
+            cluster.leader(group).ifPresent(one -> one.send(node -> resign(fault, node, group)));
             Time.sleep(TERM);
           }
         });
     Time.sleep(TERM);
-    var garbage = Time.retry("garbage can be listed", TIMER_SLACK, () -> garbage(cluster));
+    var garbage = Time.retry("garbage can be listed", TIMER_SLACK, () -> garbage(cluster, group));
     // A new leader allows for the clocks of others being half an hour off.
     Scheduler.current().suspend(Duration.ofHours(1));
     Time.require(
         "garbage-grace ends under frequent elections",
         TIMER_SLACK.plusSeconds(2L * cluster.setup().graceSeconds()).plus(cluster.garbageHold()),
-        () -> Objections.toKeptGarbage(garbage, garbage(cluster)));
+        () -> Objections.toKeptGarbage(garbage, garbage(cluster, group)));
     var absent = fault.victim();
     // The last node of a zone is never put out.
     if (cluster.nodesIn(absent.zone()).size() > 1) {
@@ -177,8 +180,8 @@ final class Drills {
     absent.start();
   }
 
-  private static boolean resign(Injection fault, SimulatedProcess leader) {
-    var log = leader.get(IndexNode.class).replicas().getFirst().log();
+  private static boolean resign(Injection fault, SimulatedProcess leader, String group) {
+    var log = leader.get(IndexNode.class).replica(group).orElseThrow().log();
     var heard = log.silences();
     var others =
         log.members().voters().stream()
@@ -188,16 +191,12 @@ final class Drills {
     return !others.isEmpty() && log.transferLeadership(fault.anyOf(others)) != null;
   }
 
-  private static List<String> garbage(SimulatedCluster cluster) {
+  private static List<String> garbage(SimulatedCluster cluster, String group) {
     return cluster
         .any()
         .ask(
             node ->
-                node.get(IndexNode.class)
-                    .index()
-                    .garbage("region", 1000)
-                    .toCompletableFuture()
-                    .join())
+                node.get(IndexNode.class).index().garbage(group, 1000).toCompletableFuture().join())
         .stream()
         .filter(blob -> blob.since().isBefore(Instant.now()))
         .map(Garbage::runId)

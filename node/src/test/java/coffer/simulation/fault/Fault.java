@@ -51,7 +51,9 @@ public enum Fault {
   LEADER_PAUSE(Overlap.NONE, Drills::pauseLeader),
   ROLLING_RESTART(Overlap.NONE, Drills::restartDuringUpload),
   SLOW_DOWNLOAD(Overlap.NONE, Drills::deleteDuringDownload),
-  FREQUENT_ELECTIONS(Overlap.NONE, Drills::holdElections);
+  FREQUENT_ELECTIONS(Overlap.NONE, Drills::holdElections),
+  INDEX_NODES(Overlap.ANY, IndexActions::choose),
+  PASSING_BUCKET(Overlap.ANY, IndexActions::createAndDeleteBucket);
 
   /** What may happen at the same time, so that the cluster never has a right to lose data. */
   public enum Overlap {
@@ -77,6 +79,11 @@ public enum Fault {
 
   public Overlap overlap() {
     return overlap;
+  }
+
+  /** Whether only seeds with index nodes have it. */
+  public boolean needsIndexNodes() {
+    return this == INDEX_NODES || this == PASSING_BUCKET;
   }
 
   public Action action() {

@@ -1,5 +1,6 @@
 package coffer.simulation.fault;
 
+import coffer.node.peer.placement.GroupDirectory;
 import coffer.simulation.check.Checks;
 import coffer.simulation.client.Clients;
 import coffer.simulation.cluster.SimulatedCluster;
@@ -47,10 +48,15 @@ public final class Injection implements AutoCloseable {
     return choices.get(random.nextInt(choices.size()));
   }
 
-  /** A random node, which is the leader more often than its share. */
+  /** The region's group, or half of the time that of the index nodes if there are any. */
+  String group() {
+    return cluster.hasIndexNodes() && random.nextBoolean() ? GroupDirectory.OBJECTS : "region";
+  }
+
+  /** A random node, which is a leader more often than its share. */
   SimulatedNode victim() {
     var any = anyOf(cluster.nodes());
-    return random.nextInt(3) == 0 ? cluster.leader().orElse(any) : any;
+    return random.nextInt(3) == 0 ? cluster.leader(group()).orElse(any) : any;
   }
 
   /** Keeps other faults from claiming a node or drive; false if one has it already. */

@@ -4,6 +4,7 @@ import coffer.node.cluster.recover.Operator;
 import coffer.node.cluster.recover.Recovery;
 import coffer.node.index.IndexNode;
 import coffer.node.index.log.LogPeer;
+import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.runtime.Folders;
 import coffer.simulation.check.Objections;
 import coffer.simulation.cluster.SimulatedNode;
@@ -57,23 +58,34 @@ final class LostQuorum implements Operator {
       joinWithOldShards(node);
     }
     lost.forEach(node -> Time.require("new nodes join", STEP_MAX, node::absence));
+    IndexActions.replaceLost(fault);
     fault.checks.requireReturnOfLostBlobs();
   }
 
+  /** One index node is always left, since no other node has their rows. */
   private static List<SimulatedNode> majorityOfVoters(Injection fault) {
+    var nodes = voters(fault, fault.group());
+    int majority = nodes.size() / 2 + 1;
+    Collections.shuffle(nodes, fault.random);
+    if (fault.cluster.hasIndexNodes()) {
+      nodes.remove(fault.anyOf(voters(fault, GroupDirectory.OBJECTS)));
+    }
+    return nodes.subList(0, majority);
+  }
+
+  private static List<SimulatedNode> voters(Injection fault, String group) {
     var voters =
         Time.retry(
             "a node knows the voters",
             STEP_MAX,
-            () -> fault.cluster.any().ask(LostQuorum::addressesOfVoters));
+            () -> fault.cluster.any().ask(node -> addressesOfVoters(node, group)));
     var nodes = new ArrayList<>(fault.cluster.nodes());
     nodes.removeIf(node -> !voters.contains(node.host().address()));
-    Collections.shuffle(nodes, fault.random);
-    return nodes.subList(0, nodes.size() / 2 + 1);
+    return nodes;
   }
 
-  private static List<String> addressesOfVoters(SimulatedProcess node) {
-    return node.get(IndexNode.class).replicas().getFirst().log().members().voters().stream()
+  private static List<String> addressesOfVoters(SimulatedProcess node, String group) {
+    return node.get(IndexNode.class).replica(group).orElseThrow().log().members().voters().stream()
         .map(LogPeer::host)
         .toList();
   }

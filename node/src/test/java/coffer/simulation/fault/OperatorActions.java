@@ -114,7 +114,7 @@ final class OperatorActions {
     return fault -> {
       if (fault.claim(operation)) {
         var job = new BatchJob(fault.cluster, operation, fault.random.nextLong());
-        var leader = fault.cluster.leader().filter(_ -> fault.random.nextBoolean());
+        var leader = fault.cluster.leader(fault.group()).filter(_ -> fault.random.nextBoolean());
         fault.begin(job);
         if (leader.isPresent() && fault.claim(leader.get())) {
           Time.sleep(Duration.ofMillis(fault.random.nextInt(JOB_MILLIS)));
@@ -208,6 +208,7 @@ final class OperatorActions {
                       .lacksMember(node.id())
                       .toCompletableFuture()
                       .join())) {
+            IndexActions.relieve(fault, node, other);
             if (!succeeds(
                 other, DecommissionRoutes.START, new DecommissionRoutes.Subject(node.id()))) {
               // The chosen code may need this node.
@@ -231,7 +232,7 @@ final class OperatorActions {
     removed.kill();
   }
 
-  private static <I> boolean succeeds(SimulatedNode node, AdminRoute<I, ?> command, I input) {
+  static <I> boolean succeeds(SimulatedNode node, AdminRoute<I, ?> command, I input) {
     try {
       return !node.admin(command, input).isEmpty();
     } catch (CompletionException refused) {
