@@ -138,9 +138,7 @@ public final class IndexNode implements AutoCloseable {
           }
           if (name.equals(GroupDirectory.OBJECTS)) {
             group.takeTargetsFrom(keyRing);
-          }
-          if (name.equals(GroupDirectory.OBJECTS)) {
-            group.requireRecentKeys(this::regionCaughtUp);
+            group.requireRecentKeys(() -> RowCatchUp.of(keyRing, calls));
           }
         });
     cluster.ifPresent(others -> others.start(groups, rows, room.restart()));
