@@ -1,8 +1,10 @@
 package coffer.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import coffer.simulation.cluster.IndexPlan;
 import coffer.simulation.fault.Fault;
 import coffer.simulation.jvm.Internals;
 import coffer.simulation.jvm.PatchedJvm;
@@ -12,6 +14,7 @@ import coffer.simulation.limit.Period;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -65,6 +68,20 @@ final class ScenarioTest {
   }
 
   @Test
+  void aSeedWithoutIndexNodesIsTheSameWithTheOptionOff() {
+    var plans = EnumSet.noneOf(IndexPlan.class);
+    for (int seed = 0; seed < 100; seed++) {
+      var chosen = scenario("seeds=" + seed);
+      var off = scenario("index=off seeds=" + seed);
+      plans.add(chosen.setup().index());
+      assertEquals(chosen.setup().index() == IndexPlan.OFF, chosen.equals(off));
+      assertEquals(off, scenario("bugs=all seeds=" + seed));
+      assertFalse(off.steps().stream().anyMatch(step -> step.fault().needsIndexNodes()));
+    }
+    assertEquals(EnumSet.allOf(IndexPlan.class), plans);
+  }
+
+  @Test
   void seedsTakeTurnsWithTheListedSizes() {
     var sizes = Stream.of(3, 4, 5).map(seed -> scenario("nodes=3-5 seeds=" + seed).setup().nodes());
     assertEquals(List.of(3, 4, 5), sizes.toList());
@@ -79,7 +96,7 @@ final class ScenarioTest {
 
   @Test
   void mistypedArgumentsAreRefused() {
-    for (var wrong : List.of("seed=1", "seeds", "seeds=9-1", "faults=KIL")) {
+    for (var wrong : List.of("seed=1", "seeds", "seeds=9-1", "faults=KIL", "index=yes")) {
       assertThrows(IllegalArgumentException.class, () -> scenario(wrong), wrong);
     }
   }

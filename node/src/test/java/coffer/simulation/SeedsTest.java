@@ -17,6 +17,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 final class SeedsTest {
   private static final String ARGUMENTS = "coffer.simulation";
   private static final String SHORT = "nodes=3 index=off faults=all steps=1-8 shorten=0";
+  private static final String INDEX_FAULTS = "faults=INDEX_NODES,PASSING_BUCKET";
 
   /**
    * One test, because each JVM takes ten seconds to warm up. In the second JVM the seed runs after
@@ -36,6 +37,15 @@ final class SeedsTest {
     assertEquals(passed(first).subList(0, 1), passed(second));
     assertTrue(second.contains("expected that a download outlasts its object"), second);
     assertTrue(second.contains("-Dcoffer.simulation='bugs=DOWNLOAD_LOSES_ITS_BLOB "), second);
+  }
+
+  /** It founds the group, moves the role and takes buckets through their lives, with crashes. */
+  @Test
+  void aSeedWithIndexNodesPasses() throws Exception {
+    var output = run("seeds=1 nodes=4 zones=1 index=first steps=1-3 shorten=0 " + INDEX_FAULTS);
+
+    assertTrue(output.contains("fault: " + Fault.PASSING_BUCKET), output);
+    assertTrue(output.contains("check: a storage node was searched"), output);
   }
 
   private static List<Fault> faults(long seed) {
@@ -60,10 +70,12 @@ final class SeedsTest {
   }
 
   private static String output(String arguments) throws Exception {
+    return run(arguments + " " + SHORT);
+  }
+
+  private static String run(String arguments) throws Exception {
     var output = new StringJoiner("\n");
-    assertTrue(
-        Simulation.run(List.of((arguments + " " + SHORT).split(" ")), output::add),
-        output::toString);
+    assertTrue(Simulation.run(List.of(arguments.split(" ")), output::add), output::toString);
     return output.toString();
   }
 
