@@ -25,7 +25,7 @@ public final class ChosenReplica {
   public ChosenReplica(Path data, String group) {
     raft = data.resolve("raft");
     rows = data.resolve("index").resolve(group);
-    prefix = RaftFolder.groupId(group).getUuid().toString();
+    prefix = RaftFolder.prefix(group);
     toOpen = raft.resolve(prefix + ".open");
     toFound = raft.resolve(prefix + ".found");
     toDelete = raft.resolve(prefix + ".delete");

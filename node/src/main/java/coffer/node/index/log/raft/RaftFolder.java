@@ -76,6 +76,11 @@ public record RaftFolder(Path directory) {
         UUID.nameUUIDFromBytes(("coffer/" + name).getBytes(StandardCharsets.UTF_8)));
   }
 
+  /** The beginning of the names of all files and folders of a group. */
+  public static String prefix(String group) {
+    return groupId(group).getUuid().toString();
+  }
+
   Path group(RaftGroupId id) {
     return directory.resolve(id.getUuid().toString());
   }
