@@ -406,7 +406,7 @@ public final class IndexNode implements AutoCloseable {
   }
 
   /** The same for the groups that all nodes of their scope hold. */
-  CompletionStage<Void> caughtUpWithoutObjects() {
+  public CompletionStage<Void> caughtUpWithoutObjects() {
     var ofScopes = new LinkedHashMap<>(rows);
     ofScopes.remove(GroupDirectory.OBJECTS);
     return RowCatchUp.of(ofScopes, calls).thenRun(keyRing::caughtUp);

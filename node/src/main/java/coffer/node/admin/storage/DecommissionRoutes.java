@@ -90,7 +90,7 @@ public record DecommissionRoutes(
     if (node.state() == Member.State.LEAVING) {
       return true;
     }
-    index.caughtUp().toCompletableFuture().join();
+    index.caughtUpWithoutObjects().toCompletableFuture().join();
     return member(node.nodeId()).state() == Member.State.LEAVING;
   }
 
@@ -118,8 +118,10 @@ public record DecommissionRoutes(
     }
     var now = status.get();
     var rest = Remainder.of(now, node.nodeId());
-    var objections = rest.left() == 0 ? objectionsToStop(now, node.nodeId()) : List.<String>of();
-    return new Progress(rest.unplanned(), rest.left(), rest.lost(), rest.stranded(), objections);
+    // The status shows no voters of a group whose replicas are all silent.
+    long left = Math.max(rest.left(), index.chosenGroups().needs(node.nodeId()) ? 1 : 0);
+    var objections = left == 0 ? objectionsToStop(now, node.nodeId()) : List.<String>of();
+    return new Progress(rest.unplanned(), left, rest.lost(), rest.stranded(), objections);
   }
 
   /** With nodes of earlier releases this may be unknown; then the remainder alone decides. */
@@ -191,7 +193,7 @@ public record DecommissionRoutes(
   /** Waits for a change, and then until this node's rows have it. */
   private boolean isDone(CompletionStage<Boolean> change) {
     boolean done = change.toCompletableFuture().join();
-    index.caughtUp().exceptionally(_ -> null).toCompletableFuture().join();
+    index.caughtUpWithoutObjects().exceptionally(_ -> null).toCompletableFuture().join();
     return done;
   }
 

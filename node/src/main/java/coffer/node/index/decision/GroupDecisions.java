@@ -49,6 +49,7 @@ public final class GroupDecisions {
           after.find(group.name()).filter(next -> mayFollow(group, next)).isPresent(),
           "The group " + group.name() + " cannot go back to an earlier state.");
     }
+    var seated = after.among(members);
     for (var group : after.groups()) {
       var known = before.find(group.name());
       if (known.isEmpty()) {
@@ -57,13 +58,11 @@ public final class GroupDecisions {
       // The rows that are restored so far would be in another group than their buckets.
       require(
           !RestoreDecision.isUnfinished(view)
-              || known.filter(old -> old.isReady() == group.isReady()).isPresent(),
+              || known.filter(old -> old.isReady() == seated.isReady(old.name())).isPresent(),
           "A restore into this cluster has to finish first.");
       requireActive(group, known.map(ChosenGroup::chosen).orElse(Set.of()), members);
     }
-    var changes =
-        new RowChanges()
-            .put(ChosenGroupsCodec.key(), ChosenGroupsCodec.encode(after.among(members)));
+    var changes = new RowChanges().put(ChosenGroupsCodec.key(), ChosenGroupsCodec.encode(seated));
     return new Decision<>(changes, true);
   }
 
@@ -101,14 +100,21 @@ public final class GroupDecisions {
     }
   }
 
-  /** Refuses to let a node leave whose replica is needed. */
+  /**
+   * Refuses to let a chosen node begin to leave. Any other may, though it still has a replica: if
+   * it is dead, its successor may be unable to restart until its blobs are rebuilt.
+   */
+  static void requireNotChosen(IndexView view, String nodeId) {
+    require(
+        stored(view).groups().stream().noneMatch(group -> group.chosen().contains(nodeId)),
+        "Node " + nodeId + " is an index node. Choose another first, with coffer index set.");
+  }
+
+  /** Refuses to remove a node whose replica is needed. */
   static void requireDispensable(IndexView view, String nodeId) {
     require(
-        stored(view).groups().stream().noneMatch(group -> group.needs(nodeId)),
-        "Node "
-            + nodeId
-            + " is an index node. Move that role with coffer index set, and wait until coffer"
-            + " index status no longer lists the node.");
+        !stored(view).needs(nodeId),
+        "The index nodes still need node " + nodeId + ". See coffer index status.");
   }
 
   /** Adds what follows for the seats when only these members remain. */

@@ -150,7 +150,7 @@ public final class MemberDecisions {
     if (present.isEmpty() || present.get().state() == State.LEAVING) {
       return Decision.unchanged(present.isPresent());
     }
-    GroupDecisions.requireDispensable(view, nodeId);
+    GroupDecisions.requireNotChosen(view, nodeId);
     var row = MemberCodec.encode(withState(present.get(), State.LEAVING));
     return new Decision<>(new RowChanges().put(RowKeys.member(nodeId), row), true);
   }
@@ -174,6 +174,9 @@ public final class MemberDecisions {
     var present = find(view, nodeId).filter(node -> !ifLeaving || node.state() == State.LEAVING);
     if (present.isEmpty()) {
       return Decision.unchanged(false);
+    }
+    if (ifLeaving) {
+      GroupDecisions.requireDispensable(view, nodeId);
     }
     var changes = new RowChanges().delete(RowKeys.member(nodeId));
     var others = without(all(view), present.get());

@@ -31,6 +31,11 @@ public record ChosenGroups(long revision, List<ChosenGroup> groups, Optional<Str
     return find(name).filter(ChosenGroup::isReady).isPresent();
   }
 
+  /** Whether any group counts on the node, now or in the end. */
+  public boolean needs(String nodeId) {
+    return groups.stream().anyMatch(group -> group.needs(nodeId));
+  }
+
   /** The row with this group, in place of any of the same name. */
   public ChosenGroups with(ChosenGroup group) {
     var next = new ArrayList<>(groups);
