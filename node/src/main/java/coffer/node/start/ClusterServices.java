@@ -38,6 +38,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -232,7 +233,12 @@ final class ClusterServices implements AutoCloseable {
                 StopCheck.ofRestart(
                     health.status().toCompletableFuture().join(), members.self().nodeId()),
             restart);
-    var worker = workers.every(ROLE_PAUSE, "keeping the role of an index node", keeper::check);
+    Callable<Duration> step =
+        () -> {
+          keeper.check();
+          return index.chosenGroups().groups().isEmpty() ? Worker.IDLE : ROLE_PAUSE;
+        };
+    var worker = workers.add("keeping the role of an index node", step).retrying(ROLE_PAUSE);
     index.events().onMembers(_ -> worker.wake());
     worker.quietly().wake();
     return worker;
@@ -261,7 +267,7 @@ final class ClusterServices implements AutoCloseable {
   }
 
   private void catchUp() {
-    caughtUp.complete(index.caughtUp().toCompletableFuture().join());
+    caughtUp.complete(index.caughtUpWithoutObjects().toCompletableFuture().join());
   }
 
   private Duration joinKnownZone() {

@@ -96,7 +96,7 @@ final class NodeAuthority {
       return;
     }
     try {
-      base.index().caughtUp().toCompletableFuture().join();
+      base.index().caughtUpWithoutObjects().toCompletableFuture().join();
       base.index().require(FeatureCheck.AUTHORITY_ROTATION).toCompletableFuture().join();
     } catch (CompletionException failed) {
       throw AdminException.unavailable(

@@ -25,7 +25,7 @@ record IndexRegion(IndexNode index, CapacityCalls calls) implements Region {
 
   @Override
   public void catchUp() {
-    index.caughtUp().toCompletableFuture().join();
+    index.caughtUpWithoutObjects().toCompletableFuture().join();
   }
 
   @Override
