@@ -65,8 +65,10 @@ public final class Announcement {
   /**
    * As {@link #awaitQuorums}, for the index nodes. It completes without them as long as they take
    * no buckets. The region is asked for that, since the caller's own rows are of no use.
+   *
+   * @return whether they take buckets
    */
-  public static CompletionStage<?> awaitIndexNodes(
+  public static CompletionStage<Boolean> awaitIndexNodes(
       PeerCalls calls, List<Member> seeds, Duration deadline) {
     var client = client(calls, seeds);
     return client
@@ -74,8 +76,10 @@ public final class Announcement {
         .thenCompose(
             reply ->
                 reply instanceof IndexReply.Elsewhere(var group)
-                    ? client.call(group, new IndexCall.Barrier(Optional.empty()), deadline)
-                    : CompletableFuture.completedStage(reply));
+                    ? client
+                        .call(group, new IndexCall.Barrier(Optional.empty()), deadline)
+                        .thenApply(_ -> true)
+                    : CompletableFuture.completedStage(false));
   }
 
   private static IndexClient client(PeerCalls calls, List<Member> seeds) {

@@ -305,9 +305,12 @@ final class PeerEndpoint implements AutoCloseable {
     return succeeds(Announcement.awaitRegionQuorum(calls, others(), ANNOUNCED_MAX));
   }
 
-  /** As {@link #othersHaveQuorum}, for the index nodes; true if the cluster has none. */
-  boolean indexNodesHaveQuorum() {
-    return succeeds(Announcement.awaitIndexNodes(calls, others(), ANNOUNCED_MAX));
+  /** As {@link Announcement#awaitIndexNodes}; empty without a quorum within a minute. Blocks. */
+  Optional<Boolean> indexNodesTakeBuckets() {
+    return Announcement.awaitIndexNodes(calls, others(), ANNOUNCED_MAX)
+        .handle((ready, _) -> Optional.ofNullable(ready))
+        .toCompletableFuture()
+        .join();
   }
 
   private static boolean succeeds(CompletionStage<?> stage) {

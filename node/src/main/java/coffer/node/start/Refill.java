@@ -29,11 +29,13 @@ final class Refill {
   private final DataFolder folder;
   private final StoreParts parts;
   private final PeerEndpoint peering;
+  private final ChosenReplica objects;
 
   Refill(DataFolder folder, StoreParts parts, PeerEndpoint peering) {
     this.folder = folder;
     this.parts = parts;
     this.peering = peering;
+    objects = new ChosenReplica(folder.path(), GroupDirectory.OBJECTS);
   }
 
   /** Whether other nodes may hold what the part should, and its content is nobody else's. */
@@ -120,11 +122,12 @@ final class Refill {
     if (!peering.othersHaveQuorum()) {
       throw refusal(why, "the other nodes have no quorum without this one");
     }
-    requireIndexNodes(why);
+    boolean indexNode = requireIndexNodes(why) && objects.exists();
     try {
       peering.forgetReplicas();
       parts.discard(Part.LOG);
       parts.discard(Part.INDEX);
+      reopenObjectsIf(indexNode);
     } catch (IOException failed) {
       throw new StartException(why + "; cannot empty log and index: " + Reason.of(failed));
     }
@@ -143,21 +146,33 @@ final class Refill {
       if (!peering.othersHaveRegionQuorum()) {
         throw refusal(why, "the other nodes have no quorum without this one");
       }
-      requireIndexNodes(why);
+      boolean indexNode = requireIndexNodes(why) && objects.exists();
       peering.stopFounding();
       index.discardRegion();
       // Only after the node's Raft peer id is gone, or it could vote under that with an empty log.
-      new ChosenReplica(folder.path(), GroupDirectory.OBJECTS).discard();
+      objects.discard();
+      reopenObjectsIf(indexNode);
     } catch (IOException failed) {
       throw new StartException(why + "; cannot refill log and index: " + Reason.of(failed));
     }
     peering.announceNewReplicas();
   }
 
-  /** Also without a replica in sight, which may be on the very disk that is not mounted. */
-  private void requireIndexNodes(String why) {
-    if (!peering.indexNodesHaveQuorum()) {
-      throw refusal(why, "the index nodes have no quorum without this node");
+  /**
+   * Also without a replica in sight, which may be on the very disk that is not mounted.
+   *
+   * @return whether the cluster has index nodes that take buckets
+   */
+  private boolean requireIndexNodes(String why) {
+    return peering
+        .indexNodesTakeBuckets()
+        .orElseThrow(() -> refusal(why, "the index nodes have no quorum without this node"));
+  }
+
+  /** Otherwise the group would lack a replica until it is ok to restart this node once more. */
+  private void reopenObjectsIf(boolean indexNode) throws IOException {
+    if (indexNode) {
+      objects.request(false);
     }
   }
 
