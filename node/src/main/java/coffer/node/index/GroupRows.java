@@ -98,7 +98,7 @@ public final class GroupRows {
     this.rows = rows;
   }
 
-  /** The rows of the region, then those of the node's zone. */
+  /** The rows of the region, on an index node those of the objects, then those of its zone. */
   public static List<GroupRows> of(IndexNode index) {
     var directory = index.directory();
     return index.replicas().stream()

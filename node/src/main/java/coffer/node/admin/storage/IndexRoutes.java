@@ -7,18 +7,22 @@ import coffer.admin.AdminNode;
 import coffer.admin.AdminRoute;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.IndexNodes;
+import coffer.node.cluster.status.IndexNodes.OlderBuckets;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.cluster.topology.VoterPolicy;
 import coffer.node.index.FeatureCheck;
+import coffer.node.index.GroupRows;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.ChosenGroup;
 import coffer.node.peer.placement.ChosenGroups;
 import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.Scope;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -72,7 +76,23 @@ public record IndexRoutes(IndexNode index, Supplier<ClusterStatus> status) {
   /** An outdated row could show the choice before the last as settled. */
   private IndexNodes show() {
     var row = index.members().isEmpty() ? ChosenGroups.NONE : index.groupChanges().current();
-    return IndexNodes.of(row, status.get());
+    var shown = IndexNodes.of(row, status.get());
+    return shown.state() == IndexNodes.State.READY ? shown.with(olderBuckets()) : shown;
+  }
+
+  private OlderBuckets olderBuckets() {
+    var count = new AtomicLong();
+    var first = new ArrayList<String>();
+    GroupRows.of(index)
+        .getFirst()
+        .buckets()
+        .forEach(
+            bucket -> {
+              if (count.incrementAndGet() <= OlderBuckets.NAMES_MAX) {
+                first.add(bucket.name());
+              }
+            });
+    return new OlderBuckets(count.get(), first);
   }
 
   private IndexNodes set(Choice asked, AdminCall call) {

@@ -14,11 +14,32 @@ import java.util.stream.Stream;
 /**
  * The index nodes of a cluster, as {@code coffer index status} shows them. Pure.
  *
- * @param settled whether no step is left of what the operator has asked for
+ * @param settled whether no step is left of what the operator has asked for, and the group has a
+ *     leader; a node that is down need not have deleted its replica
  * @param nodes those that are chosen, or still have a replica
  * @param warnings sentences about the choice
+ * @param older the general purpose buckets whose rows stay on every node; none unless it is ready
  */
-public record IndexNodes(State state, boolean settled, List<Node> nodes, List<String> warnings) {
+public record IndexNodes(
+    State state, boolean settled, List<Node> nodes, List<String> warnings, OlderBuckets older) {
+  /**
+   * @param first the first names, in order
+   */
+  public record OlderBuckets(long count, List<String> first) {
+    public static final int NAMES_MAX = 20;
+    public static final OlderBuckets NONE = new OlderBuckets(0, List.of());
+
+    private Stream<String> lines() {
+      return Stream.of(
+              "every node still holds the index of %s: %s%s"
+                  .formatted(
+                      Count.of(count, "older bucket"),
+                      String.join(", ", first),
+                      count > first.size() ? ", ..." : ""))
+          .filter(_ -> count > 0);
+    }
+  }
+
   /** The state of their group. */
   public enum State {
     /** Every node holds all rows. */
@@ -66,7 +87,7 @@ public record IndexNodes(State state, boolean settled, List<Node> nodes, List<St
   public static IndexNodes of(ChosenGroups row, ClusterStatus status) {
     var found = row.find(GroupDirectory.OBJECTS);
     if (found.isEmpty()) {
-      return new IndexNodes(State.OFF, true, List.of(), List.of());
+      return new IndexNodes(State.OFF, true, List.of(), List.of(), OlderBuckets.NONE);
     }
     var group = found.get();
     var nodes =
@@ -80,8 +101,38 @@ public record IndexNodes(State state, boolean settled, List<Node> nodes, List<St
           case READY -> State.READY;
           case CANCELLED -> State.CANCELLING;
         };
-    var warnings = Stream.concat(shortage(group).stream(), crowding(nodes, status).stream());
-    return new IndexNodes(state, group.isSettled(), nodes, warnings.toList());
+    var leaderless = leaderless(group, status);
+    var warnings =
+        Stream.of(shortage(group), crowding(nodes, status), leaderless).flatMap(Optional::stream);
+    boolean settled =
+        group.isReady() && leaderless.isEmpty() && nodes.stream().allMatch(one -> isDone(one, row));
+    return new IndexNodes(state, settled, nodes, warnings.toList(), OlderBuckets.NONE);
+  }
+
+  public IndexNodes with(OlderBuckets buckets) {
+    return new IndexNodes(state, settled, nodes, warnings, buckets);
+  }
+
+  /** A node that is down in its turn is only restarting. */
+  private static boolean isDone(Node node, ChosenGroups row) {
+    return node.chosen()
+        ? node.role() == Role.HOLDING
+        : node.role() == Role.CLOSING
+            && !node.alive()
+            && !row.restarting().equals(Optional.of(node.id()));
+  }
+
+  private static Optional<String> leaderless(ChosenGroup group, ClusterStatus status) {
+    boolean led =
+        status.groups().stream()
+            .anyMatch(one -> one.name().equals(group.name()) && !one.leader().isEmpty());
+    var advice =
+        switch (group.state()) {
+          case FOUNDING, CANCELLED -> Optional.<String>empty();
+          case FORMING -> Optional.of("If that lasts, run coffer index cancel and choose again.");
+          case READY -> Optional.of("Their buckets cannot be used: see coffer status.");
+        };
+    return advice.filter(_ -> !led).map(next -> "The index nodes have no leader. " + next);
   }
 
   private static Node node(ClusterStatus.Node node, ChosenGroup group, ClusterStatus status) {
@@ -155,6 +206,7 @@ public record IndexNodes(State state, boolean settled, List<Node> nodes, List<St
     return Stream.of(
             Stream.of(heading),
             nodes.stream().map(node -> "  %-22s %s".formatted(node.place(), node.activity())),
+            older.lines(),
             warnings.stream().map(warning -> "warning: " + warning))
         .flatMap(lines -> lines)
         .collect(Collectors.joining("\n", "", "\n"));
