@@ -1,13 +1,20 @@
 package coffer.clients;
 
 import static coffer.clients.JoinedNodes.ZONE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.cluster.status.ClusterStatus;
+import coffer.node.cluster.status.NodeStatus;
+import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.DataFolder;
+import coffer.node.config.StartException;
+import coffer.node.peer.placement.GroupDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 
@@ -19,10 +26,30 @@ final class IndexCluster implements AutoCloseable {
   /** A general purpose bucket from before the choice, which therefore is in the region's group. */
   static final String EARLIER_BUCKET = "earlier";
 
+  private static final Duration HEALTH_MAX = Duration.ofMinutes(2);
+
   private final JoinedNodes nodes;
 
   private IndexCluster(JoinedNodes nodes) {
     this.nodes = nodes;
+  }
+
+  /** The first node and one more in each of these zones, of which none is an index node yet. */
+  static IndexCluster unchosen(Path folder, String... furtherZones) throws Exception {
+    var settings =
+        Files.writeString(
+            folder.resolve("coffer.conf"),
+            "lifecycle { garbage-grace = 2s, garbage-interval = 1s, quarantine = 1s }");
+    var cluster =
+        new IndexCluster(new JoinedNodes(folder.resolve("first"), "--config", settings.toString()));
+    try {
+      cluster.nodes.join(furtherZones);
+      cluster.awaitHealth();
+      return cluster;
+    } catch (Exception | AssertionError failed) {
+      cluster.close();
+      throw failed;
+    }
   }
 
   /** Returns once the index nodes take buckets. */
@@ -36,15 +63,8 @@ final class IndexCluster implements AutoCloseable {
   }
 
   private static IndexCluster start(Path folder, List<String> earlier) throws Exception {
-    var settings =
-        Files.writeString(
-            folder.resolve("coffer.conf"),
-            "lifecycle { garbage-grace = 2s, garbage-interval = 1s, quarantine = 1s }");
-    var cluster =
-        new IndexCluster(new JoinedNodes(folder.resolve("first"), "--config", settings.toString()));
+    var cluster = unchosen(folder, ZONE, ZONE, ZONE);
     try {
-      cluster.nodes.join(ZONE, ZONE, ZONE);
-      cluster.awaitHealth();
       try (var s3 = cluster.nodes.first().s3()) {
         earlier.forEach(bucket -> s3.createBucket(b -> b.bucket(bucket)));
       }
@@ -87,21 +107,60 @@ final class IndexCluster implements AutoCloseable {
     awaitHealth();
   }
 
-  /** Waits until every node finds the cluster healthy, with a layout for all four. */
+  /** Waits until every node finds the cluster healthy, with a layout for all of them. */
   ClusterStatus awaitHealth() {
     return all().stream()
-        .map(
-            node ->
-                JoinedNodes.await(
-                    node,
-                    status ->
-                        status.healthy()
-                            && status.nodes().size() == 4
-                            && status.layout() != null
-                            && status.layout().behind().isEmpty()
-                            && status.groups().stream().allMatch(one -> one.voters().size() == 3)))
+        .map(node -> HealthPages.await(() -> status(node), this::isSettled, HEALTH_MAX))
         .toList()
-        .getLast();
+        .getLast()
+        .orElseThrow();
+  }
+
+  /** Empty while the node restarts for its role, or is too busy to answer. */
+  private static Optional<ClusterStatus> status(StartedServer node) {
+    try {
+      return Optional.of(StatusPage.ask(node.endpoint()));
+    } catch (StartException unanswered) {
+      return Optional.empty();
+    }
+  }
+
+  private boolean isSettled(Optional<ClusterStatus> answer) {
+    return answer
+        .filter(
+            status ->
+                status.healthy()
+                    && status.nodes().size() == all().size()
+                    && status.layout() != null
+                    && status.layout().behind().isEmpty()
+                    && status.groups().stream().allMatch(one -> hasItsVoters(one, status)))
+        .isPresent();
+  }
+
+  private static boolean hasItsVoters(NodeStatus.Group group, ClusterStatus status) {
+    var name = group.name();
+    long nodes =
+        name.equals(GroupDirectory.OBJECTS)
+            ? group.voters().size() + group.listeners().size()
+            : status.nodes().stream()
+                .filter(node -> name.equals("region") || name.equals("zone/" + node.zone()))
+                .count();
+    return group.voters().size() == (nodes >= 5 ? 5 : Math.min(3, nodes));
+  }
+
+  /** The group of the index nodes, once the cluster is healthy. */
+  NodeStatus.Group objects() {
+    return awaitHealth().groups().stream()
+        .filter(group -> group.name().equals(GroupDirectory.OBJECTS))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** Fails unless just these nodes have a replica, and a vote. */
+  void assertIndexNodes(List<StartedServer> expected) {
+    var ids = expected.stream().map(IndexCluster::id).sorted().toList();
+    assertEquals(ids, objects().voters().stream().sorted().toList());
+    assertEquals(ids, indexNodes().stream().map(IndexCluster::id).sorted().toList());
   }
 
   static String id(StartedServer node) {

@@ -2,23 +2,19 @@ package coffer.clients;
 
 import static coffer.clients.IndexCluster.id;
 import static coffer.clients.IndexCluster.run;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.cluster.status.ClusterStatus;
-import coffer.node.cluster.status.NodeStatus;
-import coffer.node.peer.placement.GroupDirectory;
+import coffer.node.runtime.Folders;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.ArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import software.amazon.awssdk.core.sync.RequestBody;
 
 /**
  * A cluster with index nodes. Each test has buckets of its own, and leaves the cluster healthy,
@@ -27,9 +23,6 @@ import software.amazon.awssdk.core.sync.RequestBody;
 @StartsCluster
 @Timeout(400)
 final class IndexNodesIT {
-  /** In the index, as copies, and as shards. */
-  private static final List<Integer> SIZES = List.of(100, 40_000, 3_000_000);
-
   private static IndexCluster cluster;
 
   @BeforeAll
@@ -46,55 +39,85 @@ final class IndexNodesIT {
   }
 
   @Test
-  void aNodeWithoutTheIndexServesNewBuckets() {
+  void aNodeWithoutTheIndexServesNewBucketsAndGetsNoneOfTheirRows() {
     var storage = cluster.storageNode();
-    assertEquals(ids(cluster.indexNodes()), Set.copyOf(objects(cluster.awaitHealth()).voters()));
-    create(storage, "served");
-    long before = objects(cluster.awaitHealth()).applied();
-    write(storage, "served");
-    assertTrue(objects(cluster.awaitHealth()).applied() >= before + SIZES.size());
-    cluster.all().forEach(node -> read(node, "served"));
+    var objects = new WrittenObjects(storage, "served");
+    long inObjects = cluster.objects().applied();
+    long elsewhere = appliedElsewhere();
+    for (int round = 0; round < 5; round++) {
+      objects.add(storage);
+    }
+    assertTrue(cluster.objects().applied() >= inObjects + 20);
+    // A layout or an election may add some entries meanwhile.
+    assertTrue(appliedElsewhere() < elsewhere + 10);
+    assertFalse(IndexCluster.hasReplica(storage));
+    cluster.all().forEach(objects::assertServedBy);
+  }
 
+  private static long appliedElsewhere() {
+    return cluster.awaitHealth().groups().stream()
+        .filter(group -> !group.name().equals("objects"))
+        .mapToLong(group -> group.applied())
+        .sum();
+  }
+
+  @Test
+  void commandsRefuseWhatWouldCostTheIndex() {
+    var storage = cluster.storageNode();
     var holder = id(cluster.indexNodes().getFirst());
-    var refusal = run(storage, "decommission", "--node", holder);
-    assertTrue(refusal.contains("is an index node") && refusal.endsWith("exit 1"), refusal);
-    var kept = run(storage, "index", "cancel");
-    assertTrue(kept.contains("cannot be undone") && kept.endsWith("exit 1"), kept);
+    assertRefused("is an index node", run(storage, "decommission", "--node", holder));
+    assertRefused("cannot be undone", run(storage, "index", "cancel"));
+    assertRefused("three or five", run(storage, "index", "set", holder));
+    assertRefused("named twice", run(storage, "index", "set", holder, holder, id(storage)));
+    assertRefused("there are 4", run(storage, "index", "set", "--nodes", "5"));
+
+    var before = cluster.indexNodes();
+    var kept = run(storage, "index", "set", "--nodes", "3", "--wait");
+    assertTrue(kept.contains("1 older bucket: earlier\n") && kept.endsWith("exit 0"), kept);
+    cluster.assertIndexNodes(before);
   }
 
-  private static NodeStatus.Group objects(ClusterStatus status) {
-    return status.groups().stream()
-        .filter(group -> group.name().equals(GroupDirectory.OBJECTS))
-        .findFirst()
-        .orElseThrow();
+  private static void assertRefused(String reason, String said) {
+    assertTrue(said.contains(reason) && !said.endsWith("exit 0"), said);
   }
 
-  private static Set<String> ids(List<StartedServer> nodes) {
-    return nodes.stream().map(IndexCluster::id).collect(Collectors.toSet());
+  @Test
+  void theRoleMovesOffTheLeaderUnderLoad() throws Exception {
+    var leader = cluster.objects().leader();
+    var chosen = new ArrayList<>(cluster.all());
+    chosen.removeIf(node -> id(node).equals(leader));
+    // This one does not restart.
+    var gateway = chosen.stream().filter(IndexCluster::hasReplica).findFirst().orElseThrow();
+    var objects = new WrittenObjects(gateway, "moved");
+
+    objects.addDuring(gateway, () -> cluster.choose(chosen));
+
+    cluster.assertIndexNodes(chosen);
+    assertEquals(leader, id(cluster.storageNode()));
+    objects.assertServedBy(cluster.storageNode());
   }
 
-  private static void create(StartedServer node, String bucket) {
-    try (var s3 = node.s3()) {
-      s3.createBucket(b -> b.bucket(bucket));
-    }
-  }
+  @Test
+  void aStorageNodeRefillsItsDriveAndSweepsOnlyOrphans() throws Exception {
+    var storage = cluster.storageNode();
+    var objects = new WrittenObjects(storage, "refilled");
+    objects.add(storage);
+    objects.add(storage);
+    cluster.awaitHealth();
+    storage.stop();
+    long pieces = StoppedChunks.pieces(storage);
+    Folders.delete(StoppedChunks.folder(storage));
+    var orphan = StoppedChunks.addOrphan(storage);
+    storage.startAgain();
 
-  private static void write(StartedServer node, String bucket) {
-    try (var s3 = node.s3()) {
-      for (int size : SIZES) {
-        s3.putObject(
-            b -> b.bucket(bucket).key("k" + size), RequestBody.fromBytes(Bytes.of(1, size)));
-      }
-    }
-  }
+    HealthPages.await(() -> Files.exists(orphan), exists -> !exists);
+    cluster.awaitHealth();
 
-  private static void read(StartedServer node, String bucket) {
-    try (var s3 = node.s3()) {
-      for (int size : SIZES) {
-        assertArrayEquals(
-            Bytes.of(1, size),
-            s3.getObjectAsBytes(b -> b.bucket(bucket).key("k" + size)).asByteArray());
-      }
-    }
+    // The repair would hide a wrong deletion, but not from its own count.
+    long rebuilt = (long) storage.metric("coffer_runs_healed_total");
+    assertTrue(rebuilt > 0 && rebuilt <= pieces, rebuilt + " of " + pieces);
+    objects.assertServedBy(storage);
+    var checked = run(storage, "check");
+    assertTrue(checked.endsWith("exit 0"), checked);
   }
 }

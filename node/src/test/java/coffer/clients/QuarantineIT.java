@@ -7,18 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.storage.disk.Disk;
-import coffer.worker.Workers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.function.Consumer;
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,7 +36,7 @@ final class QuarantineIT {
       s3.createBucket(b -> b.bucket("kept"));
       s3.putObject(b -> b.bucket("kept").key("k"), RequestBody.fromBytes(new byte[LENGTH]));
       server.stop();
-      withDisk(server, QuarantineIT::writeUnnamed);
+      StoppedChunks.open(server, QuarantineIT::writeUnnamed);
       server.startAgain();
       await(server, "does not reference 30 of this node's 31 blobs");
       server.kill();
@@ -56,7 +51,7 @@ final class QuarantineIT {
       assertArrayEquals(
           new byte[LENGTH], s3.getObjectAsBytes(b -> b.bucket("kept").key("k")).asByteArray());
       server.stop();
-      withDisk(server, disk -> assertEquals(1, disk.catalogue().totals().blobs()));
+      StoppedChunks.open(server, disk -> assertEquals(1, disk.catalogue().totals().blobs()));
     }
   }
 
@@ -95,17 +90,6 @@ final class QuarantineIT {
       var writer = disk.begin(disk.newBlobId(length, true), length);
       writer.append(new byte[LENGTH], LENGTH);
       writer.finish().toCompletableFuture().join();
-    }
-  }
-
-  private static void withDisk(StartedServer stopped, Consumer<Disk> work) {
-    var system = ActorSystem.create(Behaviors.empty(), "quarantine-test");
-    try (var disk =
-        Disk.open(stopped.data().resolve("chunks"), Clock.systemUTC(), system, new Workers())) {
-      work.accept(disk);
-    } finally {
-      system.terminate();
-      system.getWhenTerminated().toCompletableFuture().join();
     }
   }
 
