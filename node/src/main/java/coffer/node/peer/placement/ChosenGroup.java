@@ -94,11 +94,6 @@ public record ChosenGroup(
     return chosen.contains(nodeId) || in(Phase.FILLING, Phase.HOLDING).contains(nodeId);
   }
 
-  /** Whether exactly the chosen nodes have a replica, and all have caught up. */
-  public boolean isSettled() {
-    return isReady() && seats.keySet().equals(chosen) && in(Phase.HOLDING).equals(chosen);
-  }
-
   public ChosenGroup with(State other) {
     return new ChosenGroup(name, scope, other, chosen, seats);
   }
