@@ -266,7 +266,13 @@ public final class IndexNode implements AutoCloseable {
   public CompletionStage<Void> obeyKeyRing() {
     var obeyed = regionCaughtUp();
     for (var group : groups.keySet()) {
-      obeyed = obeyed.thenCompose(_ -> RowCatchUp.afterNewEntry(group, rows, calls));
+      // A replica that is being filled or closed might never get the entry.
+      obeyed =
+          obeyed.thenCompose(
+              _ ->
+                  group.equals(GroupDirectory.OBJECTS) && !holds(group)
+                      ? CompletableFuture.completedStage(null)
+                      : RowCatchUp.afterNewEntry(group, rows, calls));
     }
     return obeyed;
   }

@@ -7,6 +7,7 @@ import coffer.kms.stage.Reason;
 import coffer.node.index.GroupRows;
 import coffer.node.index.IndexNode;
 import coffer.node.object.Reencryptor;
+import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.rekey.RekeyEvent.Kind;
 import coffer.node.runtime.Count;
 import coffer.node.storage.drive.Drives;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,8 +72,22 @@ public record NodeSteps(
     return new Standing(
         rootKey.fingerprint(),
         rootKey.rotation().stage() != Rotation.Stage.DONE,
-        index.index().groups(),
+        wholeGroups(),
         clock.millis());
+  }
+
+  private List<String> wholeGroups() {
+    return whole(index.index().groups(), index::holds);
+  }
+
+  /**
+   * Leaves out a replica on an index node that is being filled or closed. The objects that it lacks
+   * would pass for safe.
+   */
+  static List<String> whole(List<String> replicas, Predicate<String> held) {
+    return replicas.stream()
+        .filter(group -> !group.equals(GroupDirectory.OBJECTS) || held.test(group))
+        .toList();
   }
 
   void take(Step step, Reporter reporter) throws IOException {
@@ -93,7 +109,7 @@ public record NodeSteps(
 
   private GroupRows rows(Step step) {
     return GroupRows.of(index).stream()
-        .filter(rows -> rows.group().equals(step.group()))
+        .filter(rows -> rows.group().equals(step.group()) && wholeGroups().contains(rows.group()))
         .findFirst()
         .orElseThrow(() -> AdminException.invalid("this node has no group " + step.group()));
   }
@@ -156,7 +172,7 @@ public record NodeSteps(
       throw AdminException.conflict("the same command is running elsewhere: let it finish");
     }
     objects.ifPresent(services -> services.collectGarbage().run());
-    for (var group : index.index().groups()) {
+    for (var group : wholeGroups()) {
       if (index.index().garbage(group, 1).toCompletableFuture().join().stream()
           .anyMatch(oldest -> oldest.since().toEpochMilli() <= step.untilMillis())) {
         reporter.send(

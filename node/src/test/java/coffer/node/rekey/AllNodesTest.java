@@ -40,6 +40,15 @@ final class AllNodesTest {
   }
 
   @Test
+  void replicaThatIsBeingFilledIsNotRead() {
+    var replicas = List.of("region", "objects");
+    var filling = node("storage", NodeSteps.whole(replicas, _ -> false).toArray(String[]::new));
+    var index = node("index", NodeSteps.whole(replicas, _ -> true).toArray(String[]::new));
+    assertEquals(
+        Map.of("region", filling, "objects", index), AllNodes.replicas(DIRECTORY, standings));
+  }
+
+  @Test
   void groupThatNoNodeHasDoesNotPassForEmpty() {
     node("storage", "region");
     var refused = assertThrows(AdminException.class, () -> AllNodes.replicas(DIRECTORY, standings));
