@@ -6,6 +6,8 @@ import coffer.node.index.call.IndexClient;
 import coffer.node.index.call.IndexHandler;
 import coffer.node.index.call.MemberCallers;
 import coffer.node.index.call.OutdatedCallers;
+import coffer.node.index.call.SpreadReadHandler;
+import coffer.node.index.call.SpreadReads;
 import coffer.node.index.call.UncommittedBlobs;
 import coffer.node.index.checkpoint.Installation;
 import coffer.node.index.checkpoint.Transfers;
@@ -158,7 +160,22 @@ final class ClusterCalls {
                 IndexClient.Pauses.REAL,
                 System::nanoTime));
     client = made;
-    return uncommitted.attachedTo(made, () -> members.level().reached(FeatureLevel.REVOCATION));
+    return uncommitted.attachedTo(
+        own.containsKey(GroupDirectory.OBJECTS) ? made : spread(made),
+        () -> members.level().reached(FeatureLevel.REVOCATION));
+  }
+
+  private IndexCalls spread(IndexClient made) {
+    var group = GroupDirectory.OBJECTS;
+    return new SpreadReads(
+        group,
+        made,
+        () ->
+            members.groups().holders(group, members.all()).stream()
+                .filter(node -> !made.hasAnswered(group, node))
+                .toList(),
+        calls,
+        System::nanoTime);
   }
 
   /** As {@link IndexClient#followerReads}. */
@@ -178,11 +195,15 @@ final class ClusterCalls {
 
   /** The handlers of other nodes' calls, by path prefix. */
   Map<String, PeerHandler> handlers(Map<String, IndexGroup> own, Map<String, ReplicatedLog> logs) {
+    var made = Objects.requireNonNull(client);
+    var index =
+        new SpreadReadHandler(
+            GroupDirectory.OBJECTS,
+            read -> made.readFollowing(GroupDirectory.OBJECTS, read),
+            new IndexHandler(own, this::byRaftPeer));
     return Map.of(
         IndexClient.PATH,
-            new MemberCallers(
-                members::lists,
-                new OutdatedCallers(members.level(), new IndexHandler(own, this::byRaftPeer))),
+            new MemberCallers(members::lists, new OutdatedCallers(members.level(), index)),
         FeatureCheck.PATH, new FeatureCheck(),
         TermHandler.PATH, new TermHandler(logs),
         SnapshotHandler.PATH, transfers);

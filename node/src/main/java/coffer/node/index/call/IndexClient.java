@@ -146,18 +146,33 @@ public final class IndexClient implements IndexCalls {
     if (here == null || here.leads() || !here.follows()) {
       return atLeader(group, call, until);
     }
+    return readFollowing(group, call)
+        .thenCompose(
+            reply ->
+                reply.isPresent()
+                    ? CompletableFuture.completedStage(reply.get())
+                    : atLeader(group, call, until));
+  }
+
+  /** A linearizable read from this node's follower; empty when the leader has to answer. */
+  public CompletionStage<Optional<IndexReply>> readFollowing(String group, IndexCall.Read call) {
+    var here = parts.replicas().get(group);
+    if (closed || here == null || here.leads() || !here.follows()) {
+      return CompletableFuture.completedStage(Optional.empty());
+    }
     return following
         .computeIfAbsent(group, name -> readsFrom(name, here))
         .read(call)
-        .thenCompose(
+        .thenApply(
             reply -> {
-              if (reply.isEmpty()) {
-                leftToLeader.increment();
-                return atLeader(group, call, until);
-              }
-              answeredHere.increment();
-              return CompletableFuture.completedStage(reply.get());
+              (reply.isPresent() ? answeredHere : leftToLeader).increment();
+              return reply;
             });
+  }
+
+  /** Whether the node is the last one that has answered as the group's leader. */
+  public boolean hasAnswered(String group, Member node) {
+    return address(node).equals(answering.get(group));
   }
 
   /** The number of reads of groups that this node follows, by who answered them. */
@@ -345,7 +360,7 @@ public final class IndexClient implements IndexCalls {
       var here = parts.replicas().get(group);
       return parts.calls().reachable(node)
           && (here == null
-              ? address(node).equals(answering.get(group))
+              ? hasAnswered(group, node)
               : here.leader().filter(node.raftPeer()::equals).isPresent());
     }
 
