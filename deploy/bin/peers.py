@@ -1,4 +1,4 @@
-"""Starts Coffer and other S3 servers for bench-minio and bench-headline, and measures them in turns.
+"""Starts Coffer and other S3 servers for bench-minio, bench-headline and bench-index, and measures them in turns.
 
 All run in a network namespace of their own, since a distributed MinIO refuses loopback addresses. The scripts in deploy/import start
 their servers with the same functions, on loopback.
@@ -116,23 +116,41 @@ def folders(drives: list[Path]) -> list[str]:
     return ["--data", str(drives[0]), *(f"--drive={drive}" for drive in drives[1:])]
 
 
-def start_coffer(server: Server, programs: Path = BIN) -> None:
-    coffer = str(programs / "coffer")
-    port = int(server.urls[0].rpartition(":")[2])
+def port_of(server: Server) -> int:
+    return int(server.urls[0].rpartition(":")[2])
+
+
+def place(server: Server, node: int) -> list[str]:
+    """The nodes of a cluster go to three zones in turn."""
+    words = [f"--zone=zone{node % 3 + 1}-az1"]
+    if len(server.drives) > 1:
+        words += [f"--cluster-host={ADDRESS}", f"--cluster-port={port_of(server) + 100 + 10 * node}"]
+    return words
+
+
+def start_node(server: Server, join: list[str], programs: Path = BIN) -> None:
+    """Starts Coffer's next node, and waits until it is ready."""
+    node = len(server.processes)
+    words = [str(programs / "coffer"), "serve", *folders(server.drives[node]), f"--host={ADDRESS}", f"--port={port_of(server) + node}"]
+    if server.certificates:
+        words += [f"--tls-certificate-file={server.certificates / CERTIFICATE}", f"--tls-key-file={server.certificates / KEY}"]
+    launch(server, [*words, *place(server, node), *join], {})
+    wait_for_page(server, node, "/-/ready")
+
+
+def invitation(server: Server, cluster: str, token: str) -> list[str]:
+    return [f"--join={ADDRESS}:{port_of(server) + 100}", f"--cluster-id={cluster}", f"--token={token}"]
+
+
+def start_coffer(server: Server, programs: Path = BIN, nodes: int | None = None) -> None:
+    """Starts all nodes, or only the first ones."""
     join: list[str] = []
-    for node, drives in enumerate(server.drives):
-        place = [f"--zone=zone{node + 1}-az1"]
-        if len(server.drives) > 1:
-            place += [f"--cluster-host={ADDRESS}", f"--cluster-port={port + 100 + 10 * node}"]
-        words = [coffer, "serve", *folders(drives), f"--host={ADDRESS}", f"--port={port + node}", *place, *join]
-        if server.certificates:
-            words += [f"--tls-certificate-file={server.certificates / CERTIFICATE}", f"--tls-key-file={server.certificates / KEY}"]
-        if node == 0 and len(server.drives) > 1:
-            printed = subprocess.check_output([coffer, "init", f"--data={drives[0]}", *place], text=True)
-            values = dict(line.split(" ", 1) for line in printed.splitlines() if " " in line)
-            join = [f"--join={ADDRESS}:{port + 100}", f"--cluster-id={values['cluster']}", f"--token={values['token']}"]
-        launch(server, words, {})
-        wait_for_page(server, node, "/-/ready")
+    if len(server.drives) > 1:
+        printed = subprocess.check_output([programs / "coffer", "init", f"--data={server.drives[0][0]}", *place(server, 0)], text=True)
+        values = dict(line.split(" ", 1) for line in printed.splitlines() if " " in line)
+        join = invitation(server, values["cluster"], values["token"])
+    for node in range(nodes or len(server.drives)):
+        start_node(server, join if node else [], programs)
     wait_for_page(server, 0, "/-/status", '"healthy":true')
 
 
@@ -174,8 +192,10 @@ def start_seaweedfs(server: Server, program: str) -> None:
     wait_for_page(server, 0, "/status")
 
 
-def bench(options: list[str], first: Server, second: Server | None = None, *, sse: str = "kms", quiet: bool = False) -> None:
-    words = [str(BIN / "bench"), "--bucket=bench", f"--sse={sse}", "--endpoint=" + ",".join(first.urls), "--name=" + first.name]
+def bench(
+    options: list[str], first: Server, second: Server | None = None, *, sse: str = "kms", quiet: bool = False, bucket: str = "bench"
+) -> None:
+    words = [str(BIN / "bench"), f"--bucket={bucket}", f"--sse={sse}", "--endpoint=" + ",".join(first.urls), "--name=" + first.name]
     if first.certificates:
         words.append(f"--ca={first.certificates / CERTIFICATE}")
     if second:
