@@ -360,11 +360,15 @@ final class LifecycleIT {
     }
   }
 
-  /** Bytes in the files of the chunk store. */
+  /** Bytes in the files of the chunk stores. */
   private long chunkBytes() throws Exception {
-    try (var files = LiveFolder.walk(server.data().resolve("chunks"))) {
-      return files.filter(Files::isRegularFile).mapToLong(LifecycleIT::size).sum();
+    long bytes = 0;
+    for (var data : server.allData()) {
+      try (var files = LiveFolder.walk(data.resolve("chunks"))) {
+        bytes += files.filter(Files::isRegularFile).mapToLong(LifecycleIT::size).sum();
+      }
     }
+    return bytes;
   }
 
   private static long size(Path file) {

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.regions.Region;
@@ -65,6 +66,7 @@ final class StartedServer implements AutoCloseable {
   private final List<String> output = new ArrayList<>();
   private Mode mode;
   private Run run;
+  private List<StartedServer> companions = List.of();
 
   private StartedServer(Mode mode, Path data, Map<String, String> environment, String... arguments)
       throws Exception {
@@ -78,6 +80,13 @@ final class StartedServer implements AutoCloseable {
 
   /** {@code coffer serve} as a process. */
   static StartedServer start(String... arguments) throws Exception {
+    if (StorageNodeForm.replaces(arguments)) {
+      var storage = embedded(arguments);
+      storage.stop();
+      storage.startAgainAsProcess();
+      StorageNodeForm.awaitIndexNodes(storage);
+      return storage;
+    }
     return startWith(Map.of(), arguments);
   }
 
@@ -98,7 +107,7 @@ final class StartedServer implements AutoCloseable {
 
   /** In this JVM. */
   static StartedServer embedded(String... arguments) throws Exception {
-    return embeddedWith(Map.of(), arguments);
+    return embeddedWith(InstantSource.system(), arguments);
   }
 
   static StartedServer embeddedWith(Map<String, String> environment, String... arguments)
@@ -107,7 +116,9 @@ final class StartedServer implements AutoCloseable {
   }
 
   static StartedServer embeddedWith(InstantSource clock, String... arguments) throws Exception {
-    return embeddedIn(newFolder(), clock, arguments);
+    return StorageNodeForm.replaces(arguments)
+        ? StorageNodeForm.start(newFolder(), clock, arguments)
+        : embeddedIn(newFolder(), clock, arguments);
   }
 
   static StartedServer embeddedIn(Path data, InstantSource clock, String... arguments)
@@ -209,6 +220,11 @@ final class StartedServer implements AutoCloseable {
 
   Path data() {
     return data;
+  }
+
+  /** The data folders of all nodes of its store: one, except in the {@link StorageNodeForm}. */
+  List<Path> allData() {
+    return Stream.concat(Stream.of(this), companions.stream()).map(StartedServer::data).toList();
   }
 
   int port() {
@@ -326,12 +342,20 @@ final class StartedServer implements AutoCloseable {
     run.stop();
   }
 
+  /** Has {@link #close} end these nodes too. */
+  void closeWith(List<StartedServer> others) {
+    companions = List.copyOf(others);
+  }
+
   @Override
   public void close() throws IOException {
     try {
       run.discard();
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
+    }
+    for (var other : companions) {
+      other.close();
     }
     Folders.delete(data);
   }
