@@ -13,6 +13,7 @@ import coffer.rig.check.LostValues;
 import coffer.rig.check.NonceReuseScan;
 import coffer.rig.event.EventRun;
 import coffer.rig.fault.FaultSchedule;
+import coffer.rig.fault.IndexRole;
 import coffer.rig.health.HealthWatch;
 import coffer.rig.health.Witnesses;
 import coffer.rig.history.History;
@@ -83,6 +84,11 @@ final class ChaosRun {
       var run = Long.toString(System.currentTimeMillis() / 1000, 36);
       var load =
           new Workload(cluster, history, options.seed(), run, options.clients(), options.rate());
+      if (options.indexNodes() > 0 && cluster instanceof LocalCluster local) {
+        say("choosing index nodes");
+        new IndexRole(local).choose(options.indexNodes());
+        load.addLaterBuckets();
+      }
       if (options.events() && cluster instanceof LocalCluster local) {
         events = Optional.of(new EventRun(local, options.folder(), options.seed(), history::now));
       }

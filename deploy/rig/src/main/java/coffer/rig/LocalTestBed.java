@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -29,11 +30,15 @@ import java.util.Optional;
  * </ul>
  */
 final class LocalTestBed {
+  /** A node that takes the blobs of a group on other nodes for orphans deletes them in the run. */
+  private static final String SHORT_QUARANTINE =
+      "lifecycle { garbage-grace = 10s, garbage-interval = 2s, quarantine = 1s }";
+
   private LocalTestBed() {}
 
   /** Starts the cluster and waits until it serves. */
   static LocalCluster start(RunOptions options) throws IOException, InterruptedException {
-    var cluster = LocalCluster.start(settings(options));
+    var cluster = LocalCluster.start(settings(options), nodeOptions(options));
     System.out.println("rig: " + cluster.topology());
     return cluster;
   }
@@ -61,6 +66,14 @@ final class LocalTestBed {
         var faults = faults(cluster, options)) {
       return new ChaosRun(options, cluster, faults, healing).judge();
     }
+  }
+
+  private static List<String> nodeOptions(RunOptions options) throws IOException {
+    if (options.indexNodes() == 0) {
+      return List.of();
+    }
+    var file = Files.createDirectories(options.folder()).resolve("coffer.conf");
+    return List.of("--config", Files.writeString(file, SHORT_QUARANTINE).toString());
   }
 
   private static LocalCluster.Settings settings(RunOptions options) throws IOException {

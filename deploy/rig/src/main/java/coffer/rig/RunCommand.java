@@ -76,6 +76,12 @@ final class RunCommand implements Callable<Integer> {
       description = "also check a queue, a webhook and a second site, which have outages too")
   private boolean events;
 
+  @Option(
+      names = "--index-nodes",
+      paramLabel = "3|5",
+      description = "keep the index of further buckets on so many nodes, with a short quarantine")
+  private int indexNodes;
+
   @Option(names = "--zones", paramLabel = "Z", description = "number of zones (default: 3)")
   private int zones = 3;
 
@@ -151,6 +157,7 @@ final class RunCommand implements Callable<Integer> {
         check("--clients", clients, 1000),
         check("--rate", rate, 100_000),
         events,
+        indexNodes,
         folder
             .orElseGet(() -> Path.of(System.getProperty("java.io.tmpdir"), "coffer-rig-" + seed))
             .toAbsolutePath(),

@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param drives per node
  * @param rate limit of operations per second, for all clients together
  * @param events whether there are also buckets with rules, their receivers and a second site
+ * @param indexNodes how many nodes hold the index of two further buckets; 0 for none
  * @param folder for the history, the verdict and the data of a local cluster
  * @param upgradeFrom a built checkout of an earlier version to start the nodes from
  * @param endpoints of an external cluster; empty to start a local one
@@ -33,6 +34,7 @@ record RunOptions(
     int clients,
     int rate,
     boolean events,
+    int indexNodes,
     Path folder,
     Optional<Path> upgradeFrom,
     List<URI> endpoints,
@@ -54,11 +56,27 @@ record RunOptions(
     if (events && !FaultKind.of(faults).stream().allMatch(FaultKind::keepsAllWrites)) {
       throw new IllegalArgumentException("--events cannot be checked after a lost quorum");
     }
+    if (!List.of(0, 3, 5).contains(indexNodes) || indexNodes > zones * nodes) {
+      throw new IllegalArgumentException("--index-nodes is 3 or 5, and needs as many nodes");
+    }
+    if (indexNodes > 0 && (!endpoints.isEmpty() || upgradeFrom.isPresent())) {
+      throw new IllegalArgumentException("--index-nodes needs a local cluster of this version");
+    }
+    if (indexNodes > 0 && !FaultKind.of(faults).stream().allMatch(FaultKind::keepsAllWrites)) {
+      throw new IllegalArgumentException("--index-nodes cannot be checked after a lost quorum");
+    }
   }
 
   @Override
   public String toString() {
-    return "seed " + seed + ", " + length() + ", faults " + faults + (events ? ", events" : "");
+    return "seed "
+        + seed
+        + ", "
+        + length()
+        + ", faults "
+        + faults
+        + (events ? ", events" : "")
+        + (indexNodes > 0 ? ", " + indexNodes + " index nodes" : "");
   }
 
   /** Describes how long the load lasts. */
@@ -105,6 +123,7 @@ record RunOptions(
         clients,
         rate,
         events,
+        0,
         folder.toAbsolutePath(),
         Optional.empty(),
         List.of(),

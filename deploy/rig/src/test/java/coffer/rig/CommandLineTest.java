@@ -94,6 +94,7 @@ final class CommandLineTest {
     assertEquals(3, options.zones());
     assertEquals(3, options.nodes());
     assertEquals(16, options.clients());
+    assertEquals(0, options.indexNodes());
     assertEquals(200, options.rate());
     assertEquals(Path.of(System.getProperty("java.io.tmpdir"), "coffer-rig-5"), options.folder());
     assertEquals(List.of("zone1-az1"), options.zoneNames());
@@ -120,6 +121,10 @@ final class CommandLineTest {
             "run --zones 0",
             "run --zones 10",
             "run --endpoints http://127.0.0.1:1 --faults kill",
+            "run --index-nodes 4",
+            "run --index-nodes 5 --zones 1 --nodes 4",
+            "run --index-nodes 3 --upgrade-from /before",
+            "run --index-nodes 3 --faults lose-zone-quorum",
             "run --rounds 1",
             "run --rounds 0 --faults kill",
             "run --rounds 1 --minutes 1 --faults kill",

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -16,7 +17,9 @@ import java.util.TreeMap;
  */
 final class ReplicaComparison {
   private static final int BLOB_DIGITS = 32;
-  private static final String REGION = "region";
+
+  /** The groups whose blobs may be on any node. */
+  private static final Set<String> OF_REGION = Set.of("region", "objects");
 
   /** Every stored byte is read and hashed, gigabytes after a long run. */
   private static final Duration READING_MAX = Duration.ofMinutes(30);
@@ -82,7 +85,7 @@ final class ReplicaComparison {
   }
 
   private static String group(NodeId node, String kind) {
-    return kind.equals(REGION) ? REGION : node.zoneName();
+    return OF_REGION.contains(kind) ? kind : node.zoneName();
   }
 
   /** Whether replicas have applied different numbers of log entries, and so may differ. */
@@ -127,7 +130,7 @@ final class ReplicaComparison {
   private void judge(String blob, String group, List<String> offences) {
     var homes =
         topology.nodes().stream()
-            .filter(node -> group.equals(REGION) || node.zoneName().equals(group))
+            .filter(node -> OF_REGION.contains(group) || node.zoneName().equals(group))
             .toList();
     var held =
         pieces.getOrDefault(blob, List.of()).stream()

@@ -46,6 +46,17 @@ final class ReplicaComparisonTest {
   }
 
   @Test
+  void rowsOfIndexNodesAreComparedWhereTheyAreAndTheirBlobsEverywhere() {
+    var holder = WHOLE + "rows objects 9 ee\nrefers objects r2\nrun r2 1 ff\n";
+    assertEquals(List.of(), of(holder, holder, WHOLE + "run r2 1 ff").differences());
+    assertEquals(
+        List.of("run r2 of objects is whole on [z1n1, z1n2] only; [z1n3 has nothing]"),
+        of(holder, holder, WHOLE).differences());
+    var found = of(holder, holder, holder.replace("9 ee", "9 e0")).differences();
+    assertTrue(found.getFirst().startsWith("the rows of objects differ"), found::toString);
+  }
+
+  @Test
   void laggingReplicaIsReportedAsBehind() {
     assertTrue(of(WHOLE, WHOLE, WHOLE.replace("region 5", "region 4")).someAreBehind());
   }

@@ -68,7 +68,7 @@ record Capabilities(String namespaces, String tunnels, String disks, String cloc
               DRIVE_FULL ->
               disks;
           case DRIVE_GONE, DRIVE_LOST, DRIVE_DAMAGED, DRIVES_SWAPPED, RECODE, NODE_OUT -> "";
-          case CAN_FAIL, SNAPSHOT, CLONE, DATA_FOLDER_LOST, NEW_ADDRESSES -> "";
+          case CAN_FAIL, SNAPSHOT, CLONE, DATA_FOLDER_LOST, NEW_ADDRESSES, MOVE_INDEX -> "";
           case OVERLOAD, OVERLOAD_KILL, CPU_STARVED, CPU_STARVED_KILL -> "";
           case CLOCK_JUMP -> clock;
           case KILL,
@@ -136,6 +136,7 @@ record Capabilities(String namespaces, String tunnels, String disks, String cloc
       case OVERLOAD -> "hundreds of further connections";
       case CPU_STARVED -> "SIGSTOP and SIGCONT five times a second";
       case OVERLOAD_KILL, CPU_STARVED_KILL -> "the same, with SIGKILL and a restart";
+      case MOVE_INDEX -> "coffer index set";
       case CLOCK_JUMP -> CLOCK;
       case KMS_DISABLE -> "DisableKey and EnableKey";
     };

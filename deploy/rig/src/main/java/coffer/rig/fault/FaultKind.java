@@ -115,7 +115,9 @@ public enum FaultKind {
   /** One node or all get a small share of the CPU. */
   CPU_STARVED(Reach.NODE, After.HEALS),
   /** A node is killed and restarted while another or all are starved. */
-  CPU_STARVED_KILL(Reach.NODE, After.HEALS);
+  CPU_STARVED_KILL(Reach.NODE, After.HEALS),
+  /** The leader of the index nodes gives its role to a node without it. */
+  MOVE_INDEX(Reach.NODE, After.HEALS);
 
   /** The nodes that a fault makes unavailable. */
   public enum Reach {

@@ -54,6 +54,7 @@ final class FaultProcedures {
   private final LoadFaults loads;
   private final Capabilities capabilities;
   private Optional<ClaimFaults> claims = Optional.empty();
+  private int leaderFaults;
 
   /** A wait for the cluster to be healthy, which ends early if the schedule is stopped. */
   interface HealthWait {
@@ -154,6 +155,8 @@ final class FaultProcedures {
       case NODE_OUT -> accident(fault, drives::nodeOut);
       case OVERLOAD, OVERLOAD_KILL -> accident(fault, loads::overload);
       case CPU_STARVED, CPU_STARVED_KILL -> accident(fault, loads::starve);
+      case MOVE_INDEX ->
+          accident(fault, _ -> log.accept(new IndexRole(cluster).move(target(fault))));
       case CAN_FAIL -> accident(fault, claims.orElseThrow()::inject);
       case SNAPSHOT, CLONE, DATA_FOLDER_LOST, NEW_ADDRESSES ->
           accident(fault, _ -> followed(fault, machines.begin(fault)).end());
@@ -211,7 +214,10 @@ final class FaultProcedures {
     return fault.targets().getFirst();
   }
 
-  private NodeId leader(String group) throws NotInjectedException {
+  /** With index nodes, every other fault takes their leader, so that seeds keep their schedules. */
+  private NodeId leader(String planned) throws NotInjectedException {
+    boolean ofIndexNodes = leaderFaults++ % 2 == 0 && cluster.leader(IndexRole.GROUP).isPresent();
+    var group = ofIndexNodes ? IndexRole.GROUP : planned;
     var found = cluster.leader(group);
     found.ifPresent(node -> log.accept(node + " leads " + group));
     return found.orElseThrow(() -> new NotInjectedException("no leader of " + group + " known"));

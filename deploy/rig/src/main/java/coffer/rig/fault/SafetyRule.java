@@ -44,6 +44,9 @@ final class SafetyRule {
         && topology.nodesPerZone() < VOTERS) {
       return Optional.of("needs three nodes in a zone");
     }
+    if (kind == FaultKind.MOVE_INDEX && topology.nodes().size() <= VOTERS) {
+      return Optional.of("needs four nodes");
+    }
     if (kind == FaultKind.CAN_FAIL) {
       return hasRedundancy()
           ? Optional.empty()
@@ -69,6 +72,7 @@ final class SafetyRule {
             CLONE,
             DATA_FOLDER_LOST,
             NEW_ADDRESSES,
+            MOVE_INDEX,
             LOSE_REGION_QUORUM,
             LOSE_ZONE_QUORUM -> {
           return Optional.of("needs more nodes");

@@ -238,7 +238,8 @@ public final class ScheduleGenerator {
               OVERLOAD,
               OVERLOAD_KILL,
               CPU_STARVED,
-              CPU_STARVED_KILL ->
+              CPU_STARVED_KILL,
+              MOVE_INDEX ->
               0;
           case ISOLATE, ISOLATE_LEADER, ISOLATE_ZONE, CUT_PAIR, CUT_ONE_WAY ->
               between(1000, 15_000);
@@ -320,6 +321,7 @@ public final class ScheduleGenerator {
       case LOSE_ZONE_QUORUM -> quorumLoss("zone/" + oneOf(topology.zoneNames()));
       case KILL,
           KILL_ZONE,
+          MOVE_INDEX,
           PAUSE,
           RESTART,
           ROLLING_RESTART,

@@ -17,6 +17,7 @@ final class TestBuckets {
   private static final String AES256 = "AES256";
   private static final String KMS = "aws:kms";
 
+  private final String run;
   private final String keyArn;
   private final List<TestBucket> spaces = new ArrayList<>();
 
@@ -26,6 +27,7 @@ final class TestBuckets {
    * @param run part of the names, so that a cluster can be used for several runs
    */
   TestBuckets(ClusterUnderTest cluster, String run) {
+    this.run = run;
     try (var connection = Connection.to(cluster, 0);
         var kms = Connection.kms(cluster)) {
       keyArn = kms.createKey(b -> b.description("chaos rig " + run)).keyMetadata().arn();
@@ -36,6 +38,15 @@ final class TestBuckets {
       }
       spaces.add(new TestBucket("rig-" + run + "-aes", false, AES256));
       spaces.add(new TestBucket("rig-" + run + "-kms", false, KMS));
+      create(connection.s3(), "");
+    }
+  }
+
+  /** Adds two general purpose buckets, which index nodes get if they have been chosen by now. */
+  void addLater(ClusterUnderTest cluster) {
+    spaces.add(new TestBucket("rig-" + run + "-later-aes", false, AES256));
+    spaces.add(new TestBucket("rig-" + run + "-later-kms", false, KMS));
+    try (var connection = Connection.to(cluster, 0)) {
       create(connection.s3(), "");
     }
   }

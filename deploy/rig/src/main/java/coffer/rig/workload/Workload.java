@@ -61,7 +61,7 @@ public final class Workload {
   private final int clients;
   private final int rate;
   private final TestBuckets buckets;
-  private final List<TestBucket> spaces;
+  private List<TestBucket> spaces;
 
   /** Shared by the clients for each operation; whoever takes it alone has the buckets alone. */
   private final ReadWriteLock turn = new ReentrantReadWriteLock(true);
@@ -86,6 +86,12 @@ public final class Workload {
     this.rate = rate;
     this.buckets = new TestBuckets(cluster, run);
     this.spaces = buckets.all();
+  }
+
+  /** Creates two more general purpose buckets. Call it before any load. */
+  public void addLaterBuckets() {
+    buckets.addLater(cluster);
+    spaces = buckets.all();
   }
 
   /** Returns the names of the buckets. */
