@@ -101,7 +101,7 @@ final class PlanText {
         plan.directory().find(GroupDirectory.OBJECTS).stream()
             .anyMatch(group -> plan.removed().stream().anyMatch(group::isHeldBy));
     return "coffer: recovered. Join nodes in place of the lost ones, with empty data folders and"
-               + " any drives that are left of them. Then run "
+        + " any drives that are left of them. Then run "
         + (indexNodes ? "coffer index set and coffer check" : "coffer check");
   }
 
