@@ -1,5 +1,6 @@
 package coffer.clients;
 
+import coffer.node.storage.BlobStore;
 import coffer.node.storage.disk.Disk;
 import coffer.worker.Workers;
 import java.io.IOException;
@@ -16,7 +17,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 /** The chunk store of a node that is stopped. */
 final class StoppedChunks {
   /** A blob of this length has a file of its own. */
-  private static final int FILE_BYTES = 8 << 20;
+  private static final int FILE_BYTES = 8 * BlobStore.CHUNK_BYTES;
 
   private StoppedChunks() {}
 
@@ -49,7 +50,7 @@ final class StoppedChunks {
           var length = OptionalLong.of(FILE_BYTES);
           id.set(disk.newBlobId(length, true));
           var writer = disk.begin(id.get(), length);
-          var chunk = new byte[1 << 20];
+          var chunk = new byte[BlobStore.CHUNK_BYTES];
           for (int written = 0; written < FILE_BYTES; written += chunk.length) {
             writer.append(chunk, chunk.length).toCompletableFuture().join();
           }
