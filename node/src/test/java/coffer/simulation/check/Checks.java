@@ -137,10 +137,12 @@ public record Checks(SimulatedCluster cluster, Clients clients, Coverage coverag
   /** Requires that exactly the pieces of the layout remain, and that the repair then rests. */
   public void requireRest() {
     clients.abortUploads();
-    Time.require(
-        "every piece is in its place, and all other space is freed",
-        RECOVERY_MAX.plus(cluster.garbageHold()),
-        this::disorder);
+    // Only after this wait is it known whether a quarantine has filled up.
+    var disorder = Time.poll(RECOVERY_MAX.plus(cluster.garbageHold()), this::disorder);
+    if (!disorder.isEmpty() && cluster.quarantineBacklog().isPositive()) {
+      disorder = Time.poll(cluster.quarantineBacklog(), this::disorder);
+    }
+    Violation.unlessEmpty("every piece is in its place, and all other space is freed", disorder);
     Time.require(
         "background work stops",
         RECOVERY_MAX,

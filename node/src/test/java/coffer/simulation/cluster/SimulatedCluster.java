@@ -3,6 +3,7 @@ package coffer.simulation.cluster;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.start.ClusterFolder;
+import coffer.simulation.limit.Limit;
 import coffer.simulation.machine.Host;
 import coffer.simulation.machine.Network;
 import coffer.simulation.scheduler.Scheduler;
@@ -28,12 +29,15 @@ public final class SimulatedCluster {
   private List<String> invitation = List.of();
   private int hostsCreated;
   private Duration garbageHold = Duration.ZERO;
+  private boolean quarantineWasFull;
 
   /**
    * @param report is told the label of each limit and period that a node reaches
    */
   public SimulatedCluster(Setup setup, Consumer<String> report) {
-    this.report = report;
+    this.report =
+        report.andThen(
+            label -> quarantineWasFull |= label.equals(Limit.QUARANTINE_ENTRIES.label()));
     this.setup = setup;
     network = new Network(Duration.ofMillis(setup.latencyMillis()));
   }
@@ -93,6 +97,16 @@ public final class SimulatedCluster {
   /** For how much longer than usual the cluster may keep garbage. */
   public Duration garbageHold() {
     return garbageHold;
+  }
+
+  /**
+   * For how much longer than usual the cluster may keep unreferenced blobs. Those that a full
+   * quarantine cannot list wait for the group before them, and then pass both periods themselves.
+   */
+  public Duration quarantineBacklog() {
+    return quarantineWasFull
+        ? Duration.ofSeconds(setup.graceSeconds() + setup.quarantineSeconds())
+        : Duration.ZERO;
   }
 
   /** A random node, and one that serves if there is one. */
