@@ -3,8 +3,9 @@ package coffer.clients;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.client.S3Access;
+import coffer.node.client.SignedClient;
 import coffer.node.cluster.status.ClusterStatus;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -116,9 +118,7 @@ final class IndexEventsIT {
   }
 
   private void subscribe(StartedServer node, StartedServer site) throws Exception {
-    var key = StartedServer.credentials().resolveCredentials();
-    addTarget(node, "webhook hook --url http://127.0.0.1:" + webhook.getAddress().getPort());
-    addTarget(node, "site other --url " + site.endpoint() + " --access-key " + key.accessKeyId());
+    addTargets(node, site);
     try (var s3 = node.s3();
         var other = site.s3();
         var sqs = sqs(node)) {
@@ -140,14 +140,17 @@ final class IndexEventsIT {
     }
   }
 
-  private static void addTarget(StartedServer node, String line) throws Exception {
-    var operator = new HashMap<>(PythonScript.clientOf(node.endpoint()));
-    operator.put("AWS_EC2_METADATA_DISABLED", "true");
-    if (line.startsWith("site")) {
-      operator.put("COFFER_TARGET_SECRET", operator.get("AWS_SECRET_ACCESS_KEY"));
+  private void addTargets(StartedServer node, StartedServer site) {
+    var hook = "http://127.0.0.1:" + webhook.getAddress().getPort();
+    var other = new HashMap<>(Map.of("Kind", "site", "Name", "other"));
+    other.put("Endpoint", site.endpoint().toString());
+    other.put("AccessKeyId", StartedServer.ACCESS_KEY);
+    other.put("Secret", StartedServer.SECRET);
+    try (var client = SignedClient.of(S3Access.of(PythonScript.clientOf(node.endpoint())))) {
+      client.query(
+          "iam", "CreateTarget", Map.of("Kind", "webhook", "Name", "hook", "Endpoint", hook));
+      client.query("iam", "CreateTarget", other);
     }
-    var said = Coffer.launch(operator, ("target add " + line).split(" "));
-    assertTrue(said.endsWith("exit 0"), said);
   }
 
   private static QueueConfiguration rule(String arn) {
