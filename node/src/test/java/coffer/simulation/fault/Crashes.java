@@ -6,8 +6,11 @@ import coffer.simulation.cluster.Time;
 import coffer.simulation.machine.Host;
 import coffer.simulation.scheduler.SimulatedProcess;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,24 +20,23 @@ import org.slf4j.LoggerFactory;
  */
 final class Crashes implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Crashes.class);
-  private static final int CRASHES_MAX = 4;
+  private static final int CRASHES_PER_POINT = 2;
 
   private final Injection fault;
-  private final CrashPoint.Operation operation;
+  private final List<CrashPoint> points;
   private final SimulatedProcess operator = SimulatedProcess.current();
   private final Consumer<CrashPoint> watcher = this::reached;
   private final int stepsPerCrash;
-  private int crashes;
+  private final List<CrashPoint> crashed = new ArrayList<>();
 
   private Crashes(Injection fault, CrashPoint.Operation operation) {
     this.fault = fault;
-    this.operation = operation;
-    // With rare crashes, some are left for the last steps.
-    stepsPerCrash =
-        switch (operation) {
-          case ROLE -> 2 << fault.random.nextInt(4);
-          case BUCKET -> 2 << fault.random.nextInt(2);
-        };
+    // The first steps would use up all crashes, if every point could have them.
+    points =
+        Stream.of(CrashPoint.values())
+            .filter(point -> point.operation() == operation && fault.random.nextInt(3) == 0)
+            .toList();
+    stepsPerCrash = 1 + fault.random.nextInt(3);
   }
 
   /** Runs an action, which must outlast the crashes. */
@@ -46,12 +48,12 @@ final class Crashes implements AutoCloseable {
   }
 
   private void reached(CrashPoint point) {
-    if (point.operation() != operation
-        || crashes == CRASHES_MAX
+    if (!points.contains(point)
+        || Collections.frequency(crashed, point) == CRASHES_PER_POINT
         || fault.random.nextInt(stepsPerCrash) > 0) {
       return;
     }
-    crashes++;
+    crashed.add(point);
     fault.checks.coverage().reached(point.label());
     var victims = victims(Host.current());
     boolean atOnce = fault.random.nextBoolean();
