@@ -56,7 +56,7 @@ final class Crashes implements AutoCloseable {
     crashed.add(point);
     fault.checks.coverage().reached(point.label());
     var victims = victims(Host.current());
-    boolean atOnce = fault.random.nextBoolean();
+    boolean atOnce = victims.isEmpty() || fault.random.nextBoolean();
     LOG.info("{}: {} lose power {}", point.label(), victims, atOnce ? "now" : "soon");
     operator.spawnAfter(
         atOnce ? 0 : fault.random.nextLong(longestDelay().toNanos()),
@@ -70,7 +70,7 @@ final class Crashes implements AutoCloseable {
     }
   }
 
-  /** Mostly the node at the step. If there are none, it is only killed, or nothing happens. */
+  /** Mostly the node at the step. If there are none, that node is killed but keeps its power. */
   private List<Host> victims(Host atStep) {
     var hosts = fault.cluster.nodes().stream().map(SimulatedNode::host).toList();
     return switch (fault.random.nextInt(8)) {
