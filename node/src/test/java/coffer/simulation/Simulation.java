@@ -6,6 +6,7 @@ import coffer.node.peer.SimulatedPeerPort;
 import coffer.simulation.check.Coverage;
 import coffer.simulation.check.RareBranch;
 import coffer.simulation.cluster.CrashPoint;
+import coffer.simulation.cluster.SweptBlobs;
 import coffer.simulation.jvm.Patch;
 import coffer.simulation.jvm.PatchedJvm;
 import coffer.simulation.jvm.Site;
@@ -39,6 +40,7 @@ final class Simulation {
           RatisPatches.class,
           ZonePatches.class,
           NodePatches.class,
+          SweptBlobs.class,
           LimitPatches.class,
           PeriodPatches.class);
 

@@ -7,6 +7,7 @@ import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.ConditionKind;
 import coffer.node.cluster.status.Tolerance;
 import coffer.node.index.IndexNode;
+import coffer.node.peer.placement.Scope;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.simulation.client.Clients;
 import coffer.simulation.cluster.SimulatedCluster;
@@ -17,6 +18,7 @@ import coffer.simulation.scheduler.Scheduler;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
@@ -114,7 +116,7 @@ public record Checks(SimulatedCluster cluster, Clients clients, Coverage coverag
       if (claimed == null || claimed.equals(Tolerance.NONE)) {
         return List.of();
       }
-      var blobs = clients.blobs(asked);
+      var blobs = blobs(asked);
       var inventory = Inventory.of(cluster.nodes().stream().filter(SimulatedNode::serves).toList());
       coverage.reached("check: a reported fault tolerance was compared with the drives");
       return inventory.contradictions(claimed, blobs);
@@ -122,6 +124,12 @@ public record Checks(SimulatedCluster cluster, Clients clients, Coverage coverag
       // A node that a fault keeps from answering makes no claim.
       return List.of();
     }
+  }
+
+  private Map<String, Scope> blobs(SimulatedNode asked) {
+    var blobs = clients.blobs(asked);
+    Violation.unlessEmpty("a sweep deletes only orphans", cluster.swept().among(blobs.keySet()));
+    return blobs;
   }
 
   /** Runs {@code coffer check --deep} until the repair has replaced all that it finds. */
@@ -162,7 +170,7 @@ public record Checks(SimulatedCluster cluster, Clients clients, Coverage coverag
         cluster.nodes().stream()
             .collect(Collectors.toMap(SimulatedNode::id, SimulatedNode::toString));
     var wanted = new HashSet<String>();
-    var blobs = clients.blobs(asked);
+    var blobs = blobs(asked);
     blobs.forEach(
         (blobId, scope) ->
             map.slots(scope, blobId)

@@ -7,6 +7,7 @@ import coffer.simulation.limit.Limit;
 import coffer.simulation.machine.Host;
 import coffer.simulation.machine.Network;
 import coffer.simulation.scheduler.Scheduler;
+import coffer.simulation.scheduler.SimulatedProcess;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -26,6 +27,7 @@ public final class SimulatedCluster {
   private final Consumer<String> report;
   private final List<SimulatedNode> nodes = new ArrayList<>();
   private final CrashPoint.Watchers watchers = new CrashPoint.Watchers();
+  private final SweptBlobs swept = new SweptBlobs();
   private List<String> invitation = List.of();
   private int hostsCreated;
   private Duration garbageHold = Duration.ZERO;
@@ -66,10 +68,16 @@ public final class SimulatedCluster {
     for (int drive = 0; drive < drives; drive++) {
       host.addDevice(driveBytes(random));
     }
-    var node = new SimulatedNode(host, zone, setup, this::joinOptions, report, watchers);
+    var node = new SimulatedNode(host, zone, setup, this::joinOptions, report, this::equip);
     nodes.add(node);
     node.start();
     return node;
+  }
+
+  /** Gives a new process the parts through which patches tell of it. */
+  private void equip(SimulatedProcess process) {
+    process.put(CrashPoint.Watchers.class, watchers);
+    process.put(SweptBlobs.class, swept);
   }
 
   public static long driveBytes(RandomGenerator random) {
@@ -137,6 +145,10 @@ public final class SimulatedCluster {
 
   private static IndexNode index(SimulatedNode serving) {
     return serving.host().process().orElseThrow().get(IndexNode.class);
+  }
+
+  public SweptBlobs swept() {
+    return swept;
   }
 
   public CrashPoint.Watchers watchers() {

@@ -60,7 +60,7 @@ public final class SimulatedNode {
   private final Setup setup;
   private final Supplier<List<String>> joinOptions;
   private final NodeLimits limits;
-  private final CrashPoint.Watchers watchers;
+  private final Consumer<SimulatedProcess> equip;
   private List<Device> configured;
   private boolean enabled;
   private String id = "";
@@ -72,9 +72,9 @@ public final class SimulatedNode {
       Setup setup,
       Supplier<List<String>> joinOptions,
       Consumer<String> report,
-      CrashPoint.Watchers watchers)
+      Consumer<SimulatedProcess> equip)
       throws IOException {
-    this.watchers = watchers;
+    this.equip = equip;
     this.host = host;
     this.zone = zone;
     this.setup = setup;
@@ -113,7 +113,7 @@ public final class SimulatedNode {
       var process = host.newProcess();
       process.put(RatisPatches.LogLength.class, new RatisPatches.LogLength(setup.logEntries()));
       process.put(NodeLimits.class, limits);
-      process.put(CrashPoint.Watchers.class, watchers);
+      equip.accept(process);
       setup
           .shrinking()
           .periods()
