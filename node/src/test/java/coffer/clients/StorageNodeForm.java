@@ -5,10 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.cluster.status.ClusterStatus;
+import coffer.node.cluster.status.StatusPage;
+import coffer.node.config.StartException;
 import coffer.node.peer.placement.GroupDirectory;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -17,6 +22,8 @@ import java.util.stream.Stream;
  */
 final class StorageNodeForm {
   static final String PROPERTY = "coffer.storage-node";
+
+  private static final Duration START_MAX = Duration.ofMinutes(3);
 
   private StorageNodeForm() {}
 
@@ -36,7 +43,7 @@ final class StorageNodeForm {
     try {
       var storage = nodes.first();
       var others = nodes.join(ZONE, ZONE, ZONE);
-      JoinedNodes.await(storage, status -> isComplete(status) && canChoose(status));
+      await(storage, status -> isComplete(status) && canChoose(status));
       var words =
           Stream.concat(Stream.of("index", "set", "--wait"), others.stream().map(IndexCluster::id));
       var said = IndexCluster.run(storage, words.toArray(String[]::new));
@@ -52,12 +59,25 @@ final class StorageNodeForm {
   }
 
   static void awaitIndexNodes(StartedServer storage) {
-    JoinedNodes.await(
+    await(
         storage,
         status ->
             isComplete(status)
                 && status.groups().stream()
                     .anyMatch(group -> group.name().equals(GroupDirectory.OBJECTS)));
+  }
+
+  /** Four new nodes in one JVM may be too busy to answer in time, and are then asked again. */
+  private static void await(StartedServer node, Predicate<ClusterStatus> wished) {
+    HealthPages.await(() -> status(node), seen -> seen.filter(wished).isPresent(), START_MAX);
+  }
+
+  private static Optional<ClusterStatus> status(StartedServer node) {
+    try {
+      return Optional.of(StatusPage.ask(node.endpoint()));
+    } catch (StartException silent) {
+      return Optional.empty();
+    }
   }
 
   private static boolean canChoose(ClusterStatus status) {
