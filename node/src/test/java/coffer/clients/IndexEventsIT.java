@@ -39,6 +39,7 @@ import software.amazon.awssdk.services.s3.model.Event;
 import software.amazon.awssdk.services.s3.model.QueueConfiguration;
 import software.amazon.awssdk.services.s3.model.ReplicationRule;
 import software.amazon.awssdk.services.s3.model.ReplicationStatus;
+import software.amazon.awssdk.services.s3.model.Tag;
 import software.amazon.awssdk.services.sqs.SqsClient;
 import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 
@@ -51,6 +52,7 @@ import software.amazon.awssdk.services.sqs.model.QueueAttributeName;
 final class IndexEventsIT {
   private static final String LATER = "later";
   private static final List<String> BUCKETS = List.of(IndexCluster.EARLIER_BUCKET, LATER);
+  private static final Tag TAG = Tag.builder().key("k").value("v").build();
   private static final HttpClient HTTP = HttpClient.newHttpClient();
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -127,7 +129,10 @@ final class IndexEventsIT {
           sqs.getQueueAttributes(b -> b.queueUrl(url).attributeNames(QueueAttributeName.QUEUE_ARN))
               .attributes()
               .get(QueueAttributeName.QUEUE_ARN);
-      var rules = Stream.of(queue, "arn:coffer:webhook:::hook").map(IndexEventsIT::rule).toList();
+      var rules =
+          List.of(
+              rule(queue, Event.S3_OBJECT_CREATED),
+              rule("arn:coffer:webhook:::hook", Event.S3_OBJECT_TAGGING_PUT));
       s3.createBucket(b -> b.bucket(LATER));
       for (var bucket : BUCKETS) {
         other.createBucket(b -> b.bucket(bucket));
@@ -153,8 +158,8 @@ final class IndexEventsIT {
     }
   }
 
-  private static QueueConfiguration rule(String arn) {
-    return QueueConfiguration.builder().queueArn(arn).events(Event.S3_OBJECT_CREATED).build();
+  private static QueueConfiguration rule(String arn, Event event) {
+    return QueueConfiguration.builder().queueArn(arn).events(event).build();
   }
 
   private static void keepVersions(S3Client s3, String bucket) {
@@ -189,6 +194,7 @@ final class IndexEventsIT {
       assertEquals("{\"Records\":null}", lines.next());
       for (var bucket : BUCKETS) {
         s3.putObject(b -> b.bucket(bucket).key(key), RequestBody.fromString(key));
+        s3.putObjectTagging(b -> b.bucket(bucket).key(key).tagging(all -> all.tagSet(TAG)));
       }
       var heard = lines.next();
       while (object(heard).equals("/")) {
