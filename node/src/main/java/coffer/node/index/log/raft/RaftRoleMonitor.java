@@ -33,6 +33,7 @@ import org.slf4j.LoggerFactory;
  *   <li>a replica whose log has failed is closed, since it would otherwise continue to lead or to
  *       receive entries;
  *   <li>a leader whose disk has stalled resigns ({@link StalledLeader});
+ *   <li>a voter stands again after a {@link FailedElection};
  *   <li>a leader connects anew to {@link SilentFollowers};
  *   <li>for a member that moved, connections use its new address ({@link PeerAddresses}).
  * </ul>
@@ -59,6 +60,7 @@ final class RaftRoleMonitor implements AutoCloseable {
   private final Map<RaftGroupId, RaftServer.Division> paused = new HashMap<>();
 
   private final Map<RaftGroupId, StalledLeader> stalls = new HashMap<>();
+  private final Map<RaftGroupId, FailedElection> elections = new HashMap<>();
   private final SilentFollowers silentFollowers;
   private final Worker worker;
   private final Map<RaftGroupId, Role> roles = new HashMap<>();
@@ -120,6 +122,9 @@ final class RaftRoleMonitor implements AutoCloseable {
     if (state == LifeCycle.State.RUNNING) {
       Objects.requireNonNull(stalls.get(log.group())).check(division);
       pauseElections(log, division, !role.votes());
+      if (role.votes()) {
+        elections.computeIfAbsent(log.group(), _ -> new FailedElection()).check(division);
+      }
     } else if (state == LifeCycle.State.CLOSED) {
       reopen(log);
     }
