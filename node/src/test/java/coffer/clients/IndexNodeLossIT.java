@@ -2,7 +2,9 @@ package coffer.clients;
 
 import static coffer.clients.IndexCluster.id;
 import static coffer.clients.IndexCluster.run;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -17,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.core.sync.RequestBody;
 
 /** Index nodes that are stopped, lose their rows, or never come back. */
 @StartsCluster
@@ -135,6 +138,35 @@ final class IndexNodeLossIT {
       cluster.assertIndexNodes(fewer);
       objects.assertServedBy(others.getLast());
     }
+  }
+
+  @Test
+  void anOlderBucketIsCopiedAsTheManualSays() throws Exception {
+    try (var cluster = IndexCluster.start(folder)) {
+      copyOlderBucket(cluster);
+    }
+  }
+
+  private void copyOlderBucket(IndexCluster cluster) {
+    var node = cluster.storageNode();
+    var older = IndexCluster.EARLIER_BUCKET;
+    var backup = folder.resolve("backup").toString();
+    var content = Bytes.of(1, 600_000);
+    try (var s3 = node.s3()) {
+      s3.putObject(b -> b.bucket(older).key("k"), RequestBody.fromBytes(content));
+      assertSays("exit 0", run(node, "backup", "--to", backup));
+      assertSays(
+          "exit 0", run(node, "restore", "--from", backup, "--bucket", older, "--as", "copy"));
+      s3.deleteObject(b -> b.bucket(older).key("k"));
+      s3.deleteBucket(b -> b.bucket(older));
+      assertSays("exit 0", run(node, "restore", "--from", backup, "--bucket", older));
+      for (var bucket : List.of("copy", older)) {
+        assertArrayEquals(
+            content, s3.getObjectAsBytes(b -> b.bucket(bucket).key("k")).asByteArray());
+      }
+    }
+    var shown = run(node, "index", "status");
+    assertFalse(shown.contains("older bucket"), shown);
   }
 
   private static void assertSays(String part, String said) {
