@@ -57,9 +57,9 @@ record CopyPlan(List<Member> targets, List<Member> spares, CopyQuorum quorum) {
   }
 
   /**
-   * With stand-ins for the targets that are away. Without spares, those are tried anyway if the
-   * rest make no quorum, and otherwise become the spares: they may be back by the time another
-   * fails.
+   * With stand-ins for the targets that are away. Those targets are tried anyway if the others make
+   * no quorum, as when all stand-ins are in one zone. Those without a stand-in otherwise become the
+   * spares: they may be back by the time another fails.
    */
   CopyPlan among(Predicate<Member> usable) {
     var left = new ArrayList<>(spares.stream().filter(usable).toList());
@@ -77,6 +77,9 @@ record CopyPlan(List<Member> targets, List<Member> spares, CopyQuorum quorum) {
       } else {
         omitted.add(target);
       }
+    }
+    if (!quorum.holds(chosen)) {
+      away.stream().filter(target -> !chosen.contains(target)).toList().forEach(chosen::add);
     }
     left.addAll(omitted);
     return new CopyPlan(chosen, left, quorum);

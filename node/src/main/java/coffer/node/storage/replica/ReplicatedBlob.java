@@ -259,6 +259,13 @@ final class ReplicatedBlob implements QuorumWriter {
         }
         copy.finished = delivery.last;
         send(copy);
+        if (failure == null
+            && !enough(delivery.acks)
+            && unsettled.contains(delivery)
+            && !enough(holders())) {
+          // No failure will end the wait for a quorum that these replicas cannot form.
+          lose(new StoreException(Failure.UNAVAILABLE));
+        }
       }
       settle();
       offerRemains();

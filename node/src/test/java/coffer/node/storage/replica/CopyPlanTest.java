@@ -52,6 +52,19 @@ final class CopyPlanTest {
   }
 
   @Test
+  void targetsCanFormAQuorumWhicheverNodesAreAway() {
+    // Zone 0 has enough nodes to stand in for both other zones.
+    var members = new ArrayList<>(NODES);
+    members.add(new Member(id(6), "zone0", "h", 1, "r", Member.State.ACTIVE, ""));
+    var plan = plan(members, 0, 1, 2);
+    for (int set = 0; set < 1 << members.size(); set++) {
+      int usable = set;
+      var now = plan.among(node -> (usable >> members.indexOf(node) & 1) == 1);
+      assertTrue(now.quorum().holds(now.targets()), Integer.toBinaryString(usable));
+    }
+  }
+
+  @Test
   void layoutThatIsBehindTheMembersGivesWayToTheHash() {
     var hashed = Placement.targets(REGION, BLOB, NODES);
     for (var row : new int[][] {{0, 0, 0}, {0, 1}, {0, 3, 1}, {0, 1, 9}}) {

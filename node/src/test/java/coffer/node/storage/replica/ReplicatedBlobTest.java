@@ -271,6 +271,20 @@ final class ReplicatedBlobTest {
     assertFalse(lateCalls.contains("abandon"));
   }
 
+  @Test
+  void replicasThatCannotFormAQuorumFailTheBlobAlthoughNoneOfThemFails() {
+    var written =
+        append(
+            new ReplicatedBlob(
+                "blob",
+                OptionalInt.of(1),
+                new CopyPlan(NODES, List.of(), new CopyQuorum(3, 2, 2)),
+                node -> new RemotePiece(calls, node, "blob", OptionalLong.empty()),
+                stragglers,
+                /* endsEarly= */ true));
+    assertTrue(written.isCompletedExceptionally());
+  }
+
   /** Three copies on one node, whose drives answer when the test lets them. */
   private CompletableFuture<Void> onOneNode() {
     var node = NODES.getLast();
