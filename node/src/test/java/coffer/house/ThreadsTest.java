@@ -55,7 +55,7 @@ final class ThreadsTest {
           AdminApi JobCalls SqsEndpoint ForwardedMessages Webhooks SiteTrial BlobRead Feeds
           TraceRoutes MembershipHandler Greetings JoinServer CapacityCalls RecoveryHandler IndexNode
           RotationMember OwnShare PeerSurvey GroupHistories MembershipChanges Rewrapping ReencryptObject
-          VacantPartitions ListHandler\
+          VacantPartitions ListHandler GroupBlobLists\
           """,
           "the parts of one run or transfer, side by side",
           """
@@ -65,7 +65,7 @@ final class ThreadsTest {
           "one long step that its caller must not wait for, and begins again if it is needed",
           """
           SnapshotInstall StandaloneSnapshots checkpoint/Sender HomeWatch StoredCatalogue
-          ChunkStore\
+          ChunkStore FailedElection\
           """,
           "a start or a stop that may hang",
           "StartupFutures NodeSupervisor AbandonedParts Adoption OpenDrive PeerAddresses"
