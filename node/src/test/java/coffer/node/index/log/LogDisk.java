@@ -44,7 +44,7 @@ public final class LogDisk implements StateMachine.DataApi, AutoCloseable {
     return disk;
   }
 
-  private static Field field(Object owner, String name) throws NoSuchFieldException {
+  static Field field(Object owner, String name) throws NoSuchFieldException {
     var field = owner.getClass().getDeclaredField(name);
     field.setAccessible(true);
     return field;

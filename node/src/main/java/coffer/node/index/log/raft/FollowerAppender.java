@@ -54,10 +54,15 @@ final class FollowerAppender extends GrpcLogAppender {
     }
   }
 
+  /**
+   * Ratis also says yes while it has no connection. With nothing to send it then opens none, and
+   * asks again at once, which keeps a core busy until the next heartbeat.
+   */
   @Override
   public boolean shouldSendAppendEntries() {
     return notice.isDue(getFollower().getMatchIndex(), getFollower().getCommitIndex())
-        || super.shouldSendAppendEntries();
+        || hasAppendEntries()
+        || getHeartbeatWaitTimeMs() <= 0;
   }
 
   /**
