@@ -33,6 +33,10 @@ import java.util.concurrent.TimeoutException;
  */
 final class BackupCalls {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+  /** For a node that is known to be silent. A few that hang must not use up the hold's time. */
+  private static final Duration SILENT_TIMEOUT = Duration.ofSeconds(3);
+
   private static final byte[] NOTHING = {};
 
   /** The first byte of blobs that stay copies under a layout. */
@@ -347,7 +351,8 @@ final class BackupCalls {
       for (var member : others.members().all()) {
         if (!member.nodeId().equals(node.id())) {
           try {
-            call(others, member, call.with(NOTHING));
+            var timeout = others.calls().reachable(member) ? TIMEOUT : SILENT_TIMEOUT;
+            call(others, member, call.with(NOTHING), timeout);
           } catch (PeerException failed) {
             if (failed.kind() == PeerException.Kind.REFUSED) {
               throw new IOException(
@@ -365,8 +370,14 @@ final class BackupCalls {
   }
 
   static byte[] call(BackupService.Others others, Member member, byte[] body) throws IOException {
+    return call(others, member, body, TIMEOUT);
+  }
+
+  private static byte[] call(
+      BackupService.Others others, Member member, byte[] body, Duration timeout)
+      throws IOException {
     return done(
-        others.calls().call(member, BackupService.PATH, body, TIMEOUT),
+        others.calls().call(member, BackupService.PATH, body, timeout),
         "node " + member.nodeId() + " did not answer");
   }
 

@@ -87,11 +87,7 @@ final class GroupHolders {
     var failure =
         new IOException(
             "no node of " + group + " answers, or they have no quorum: " + BackupCalls.WAY_OUT);
-    for (var member :
-        known != null ? List.of(known) : directory.get().holders(group, cluster.members().all())) {
-      if (member.nodeId().equals(self)) {
-        continue;
-      }
+    for (var member : known != null ? List.of(known) : candidates(cluster, group)) {
       try {
         var answer = BackupCalls.call(cluster, member, call);
         if (!job.isEmpty()) {
@@ -103,5 +99,15 @@ final class GroupHolders {
       }
     }
     throw failure;
+  }
+
+  /** A node that hangs takes a minute to fail, so silent ones are asked only if all are silent. */
+  private List<Member> candidates(BackupService.Others cluster, String group) {
+    var holders =
+        directory.get().holders(group, cluster.members().all()).stream()
+            .filter(member -> !member.nodeId().equals(self))
+            .toList();
+    var answering = holders.stream().filter(cluster.calls()::reachable).toList();
+    return answering.isEmpty() ? holders : answering;
   }
 }

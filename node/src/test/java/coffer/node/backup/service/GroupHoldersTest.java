@@ -30,6 +30,7 @@ final class GroupHoldersTest implements Members, FakePeerCalls {
   private static final Group OBJECTS = new Group("objects", new Scope.Region(), Set.of("c", "d"));
 
   private final Set<String> down = new HashSet<>();
+  private final Set<String> silent = new HashSet<>();
   private final List<String> asked = new ArrayList<>();
   private final GroupHolders groups =
       new GroupHolders(this::directory, "a", Optional.of(new BackupService.Others(this, this)));
@@ -57,6 +58,20 @@ final class GroupHoldersTest implements Members, FakePeerCalls {
     return down.contains(to.nodeId())
         ? CompletableFuture.failedStage(new PeerException(PeerException.Kind.UNREACHED, 0, "down"))
         : CompletableFuture.completedStage(body);
+  }
+
+  @Override
+  public boolean reachable(Member member) {
+    return !silent.contains(member.nodeId());
+  }
+
+  @Test
+  void silentHolderIsAskedOnlyIfAllAreSilent() throws IOException {
+    silent.add("c");
+    groups.forward(CALL, "", "objects");
+    silent.add("d");
+    groups.forward(CALL, "", "objects");
+    assertEquals(List.of("d", "c"), asked);
   }
 
   @Test
