@@ -10,6 +10,7 @@ import coffer.node.config.StartException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -104,13 +105,12 @@ final class IndexCommand {
   private static IndexNodes settled(AdminClient admin, IndexNodes first) {
     var polls = new Polls();
     var answered = Duration.ZERO;
-    var shown = "";
+    var shown = List.<String>of();
     var now = first;
     while (!now.settled()) {
-      if (!now.text().equals(shown)) {
-        shown = now.text();
-        System.err.print(shown);
-      }
+      var lines = now.text().lines().toList();
+      lines.stream().filter(Predicate.not(shown::contains)).forEach(System.err::println);
+      shown = lines;
       polls.pause();
       try {
         now = admin.call(IndexRoutes.SHOW);

@@ -78,7 +78,8 @@ public record IndexNodes(
             case CLOSING -> "has to restart, to delete its replica";
           };
       if (!alive) {
-        return doing + ", but is down";
+        boolean restarts = role == Role.OPENING || role == Role.CLOSING;
+        return doing + (restarts ? ", and is restarting or down" : ", but is down");
       }
       return objections.isEmpty() ? doing : doing + ", but " + String.join("; ", objections);
     }
