@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,12 +54,13 @@ final class DiskFaultHandler {
       Map<String, IndexRows> rows,
       String self,
       IndexNode.Room room,
+      Predicate<String> canElect,
       Workers workers) {
     var index = rows.values().iterator().next().directory().resolveSibling("");
     var faults =
         new DiskFaultHandler(
             logs, rows, List.of(index, index.resolveSibling("raft")), room.restart());
-    var space = new DiskFullHandler(logs, self, room, System::nanoTime);
+    var space = new DiskFullHandler(logs, self, room, canElect, System::nanoTime);
     workers.every(
         DiskFullHandler.PAUSE,
         "watch of the index's free space",

@@ -6,13 +6,15 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The response to a full disk. While it lasts, this node hands leadership over, since a leader
  * without room refuses every write of its group. A log that ran into the full disk stays stopped;
- * once there is room again, the node restarts.
+ * once there is room again, the node restarts. A leader stays if too many voters are full to elect
+ * another, so that reads go on.
  */
 final class DiskFullHandler {
   private static final Logger LOG = LoggerFactory.getLogger(DiskFullHandler.class);
@@ -32,6 +34,7 @@ final class DiskFullHandler {
   private final Map<String, ? extends ReplicatedLog> logs;
   private final String self;
   private final IndexNode.Room room;
+  private final Predicate<String> canElect;
   private final LongSupplier nanoTime;
   private final long started;
   private final Map<String, Long> handedOver = new HashMap<>();
@@ -39,12 +42,15 @@ final class DiskFullHandler {
 
   /**
    * @param self the Raft peer id of this node
+   * @param canElect whether the group of a name has enough voters with room for an election
    */
   DiskFullHandler(
       Map<String, ? extends ReplicatedLog> logs,
       String self,
       IndexNode.Room room,
+      Predicate<String> canElect,
       LongSupplier nanoTime) {
+    this.canElect = canElect;
     this.logs = logs;
     this.self = self;
     this.room = room;
@@ -70,7 +76,9 @@ final class DiskFullHandler {
 
   private void transferLeadership(String group, ReplicatedLog log) throws InterruptedException {
     var last = handedOver.get(group);
-    if (log.leadership().leader() && (last == null || since(last, HAND_OVER_PAUSE))) {
+    if (log.leadership().leader()
+        && canElect.test(group)
+        && (last == null || since(last, HAND_OVER_PAUSE))) {
       LOG.warn("the disk is full; transferring leadership of {}", group);
       handedOver.put(group, nanoTime.getAsLong());
       LeadershipTransfer.of(group, log, self);

@@ -45,6 +45,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
@@ -101,6 +102,7 @@ public final class IndexNode implements AutoCloseable {
   private final CountedBuckets usages;
   private final ReplicatedView view;
   private volatile boolean readOnly;
+  private volatile Predicate<String> canElect = _ -> true;
   private boolean closed;
 
   private IndexNode(
@@ -143,7 +145,12 @@ public final class IndexNode implements AutoCloseable {
         });
     cluster.ifPresent(others -> others.start(groups, rows, room.restart()));
     DiskFaultHandler.start(
-        logs(), rows, cluster.map(ClusterCalls::replica).orElse(""), room, this.workers);
+        logs(),
+        rows,
+        cluster.map(ClusterCalls::replica).orElse(""),
+        room,
+        group -> canElect.test(group),
+        this.workers);
     this.workers.every(
         BlobCollector.PAUSE,
         "garbage in the index",
@@ -368,6 +375,14 @@ public final class IndexNode implements AutoCloseable {
   /** All groups of the store, as this node's rows list them. Never blocks. */
   public GroupDirectory directory() {
     return cluster.map(others -> others.members().groups()).orElseGet(() -> view.map().directory());
+  }
+
+  /**
+   * Sets the test of whether a group has enough voters with room for an election. It must not
+   * block.
+   */
+  public void judgeElectionsBy(Predicate<String> test) {
+    canElect = test;
   }
 
   /** The groups on chosen nodes, also those that are not ready yet. Never blocks. */

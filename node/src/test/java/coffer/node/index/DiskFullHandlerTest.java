@@ -26,6 +26,7 @@ final class DiskFullHandlerTest {
 
   @TempDir private Path folder;
   private final AtomicBoolean room = new AtomicBoolean(true);
+  private final AtomicBoolean canElect = new AtomicBoolean(true);
   private final AtomicInteger restarts = new AtomicInteger();
   private final AtomicLong now = new AtomicLong();
 
@@ -39,6 +40,7 @@ final class DiskFullHandlerTest {
         Map.of("region", cluster.nodes.getFirst()),
         "peer0",
         new IndexNode.Room(room::get, restarts::incrementAndGet),
+        _ -> canElect.get(),
         now::get);
   }
 
@@ -64,6 +66,21 @@ final class DiskFullHandlerTest {
       pass(Duration.ofSeconds(31));
       handler.check();
       assertFalse(cluster.nodes.get(0).leadership().leader());
+    }
+  }
+
+  @Test
+  void fullLeaderStaysUntilTheOthersCanElectAnother() throws InterruptedException {
+    try (var cluster = new FakeCluster(SYSTEM, folder, 3)) {
+      var handler = handler(cluster);
+      cluster.lead(0);
+      room.set(false);
+      canElect.set(false);
+      handler.check();
+      assertTrue(cluster.nodes.getFirst().leadership().leader());
+      canElect.set(true);
+      handler.check();
+      assertFalse(cluster.nodes.getFirst().leadership().leader());
     }
   }
 

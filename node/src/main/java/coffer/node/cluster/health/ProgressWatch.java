@@ -65,6 +65,12 @@ final class ProgressWatch {
             System::nanoTime,
             CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS));
     replicas = index.replicas().stream().map(ReplicaWatch::new).toList();
+    var watches = replicas;
+    index.judgeElectionsBy(
+        group ->
+            watches.stream()
+                .filter(one -> one.group().equals(group))
+                .allMatch(ReplicaWatch::canElect));
   }
 
   KeyFreshness keys() {

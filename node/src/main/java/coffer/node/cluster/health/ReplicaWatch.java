@@ -1,5 +1,6 @@
 package coffer.node.cluster.health;
 
+import coffer.node.cluster.status.DriveReport;
 import coffer.node.cluster.status.NodeStatus;
 import coffer.node.cluster.status.Progress;
 import coffer.node.cluster.status.Reports;
@@ -32,6 +33,7 @@ final class ReplicaWatch {
       new ConditionTimer(System::nanoTime, ProgressWatch.TICK, DETACHED_AFTER);
   private volatile boolean detached;
   private volatile boolean late;
+  private volatile boolean canElect = true;
 
   ReplicaWatch(IndexNode.Replica replica) {
     this.replica = replica;
@@ -51,6 +53,8 @@ final class ReplicaWatch {
         silence.hasLasted(
             !led.isEmpty() && log.leaderSilence().filter(ReplicaWatch::isBrief).isEmpty());
 
+    canElect = !log.leadership().leader() || FullVoters.leaveAMajority(dataFolders(reports));
+
     var successor =
         unlinked.isEmpty() || !log.leadership().leader()
             ? Optional.<String>empty()
@@ -63,6 +67,26 @@ final class ReplicaWatch {
           unlinked,
           group());
     }
+  }
+
+  /** One for each other voter; empty for a voter that has not reported it. */
+  private List<Optional<DriveReport>> dataFolders(Reports reports) {
+    return replica.log().members().voters().stream()
+        .filter(voter -> !replica.log().leader().equals(Optional.of(voter.id())))
+        .map(
+            voter ->
+                reports.members().stream()
+                    .filter(node -> node.raftPeer().equals(voter.id()))
+                    .findFirst()
+                    .map(node -> reports.byNode().get(node.nodeId()))
+                    .map(NodeStatus::drives)
+                    .flatMap(drives -> drives.stream().findFirst()))
+        .toList();
+  }
+
+  /** False while this replica leads, and too many voters are full to elect another. */
+  boolean canElect() {
+    return canElect;
   }
 
   private Optional<String> betterLeader(Reports reports, List<String> unlinked) {
