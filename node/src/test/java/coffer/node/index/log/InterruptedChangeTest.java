@@ -50,6 +50,31 @@ final class InterruptedChangeTest {
   }
 
   @Test
+  void listenerThatRestartsDuringItsPromotionGivesTheMissingVote() throws Exception {
+    try (var cluster = new TestCluster(folder)) {
+      var voters = cluster.formed("a", "b", "c");
+      var a = voters.get(0);
+      var b = voters.get(1);
+      var c = voters.get(2);
+      var d = cluster.joining("d").start();
+      change(a, voters, List.of(d));
+      a.propose("before");
+      awaitTexts(List.of("before"), b, d);
+      c.stop();
+      try (var disk = b.disk()) {
+        disk.freeze();
+        begin(a, List.of(a, b, c, d), List.of(), a, d);
+        TestCluster.stop(List.of(a, d));
+      }
+      d.start();
+      a.start();
+
+      cluster.awaitLeader().propose("after");
+      awaitTexts(List.of("before", "after"), a, b, d);
+    }
+  }
+
+  @Test
   void promotedListenerLeadsWithABareMajority() throws Exception {
     var onlyCandidate = new AtomicReference<String>();
     try (var cluster = new TestCluster(folder)) {

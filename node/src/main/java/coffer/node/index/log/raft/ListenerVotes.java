@@ -3,10 +3,12 @@ package coffer.node.index.log.raft;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.LifeCycle;
 
 /**
  * Lets a listener vote when a candidate asks it, which Ratis 3.3 refuses.
@@ -21,6 +23,10 @@ final class ListenerVotes {
   private static final Method CHANGE_ROLE =
       RatisInternals.method("RoleInfo", "transitionRole", RaftPeerRole.class);
 
+  private static final Field STARTED = RatisInternals.field("RaftServerImpl", "startComplete");
+  private static final Method START_AS =
+      RatisInternals.method("RaftServerImpl", "startAsPeer", RaftPeerRole.class);
+
   private ListenerVotes() {}
 
   /**
@@ -30,6 +36,7 @@ final class ListenerVotes {
   static RequestVoteReplyProto vote(
       RaftServer server, RaftServer.Division division, RequestVoteRequestProto request)
       throws IOException {
+    finishStart(division);
     boolean listened = changeRole(division, RaftPeerRole.LISTENER, RaftPeerRole.FOLLOWER);
     try {
       return server.requestVote(request);
@@ -39,6 +46,20 @@ final class ListenerVotes {
         if (listened && asVoter == null) {
           changeRole(division, RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER);
         }
+      }
+    }
+  }
+
+  /**
+   * A replica that has restarted as a voter in only one half of a joint configuration waits for a
+   * leader before it answers anything else. No leader may be possible without its vote.
+   */
+  private static void finishStart(RaftServer.Division division) {
+    synchronized (division) {
+      if (division.getInfo().getLifeCycleState() == LifeCycle.State.STARTING
+          && ((AtomicBoolean) RatisInternals.get(STARTED, division)).get()
+          && division.getRaftConf().getPeer(division.getId(), RaftPeerRole.FOLLOWER) != null) {
+        RatisInternals.call(START_AS, division, RaftPeerRole.LISTENER);
       }
     }
   }
