@@ -54,6 +54,12 @@ final class Attempts {
     }
   }
 
+  /** Whether the request would count as the retry of the earlier one, if that has failed. */
+  static boolean mayRepeat(MessageHead request, MessageHead earlier) {
+    return !request.headers().containsKey("amz-sdk-invocation-id")
+        && identity(request).equals(identity(earlier));
+  }
+
   /** Remembers a failed attempt of a client that sends no ids. */
   void failed(MessageHead request, Attempt attempt, Instant now) {
     if (!request.headers().containsKey("amz-sdk-invocation-id")) {

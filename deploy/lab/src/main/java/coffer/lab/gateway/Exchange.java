@@ -141,6 +141,11 @@ final class Exchange {
     forwarding.ifPresent(Forwarding::endIfClientLeft);
   }
 
+  /** Whether its client has got an error, or is about to; for any thread. */
+  boolean isFailing() {
+    return outcome.status >= 400 || !outcome.error.isEmpty();
+  }
+
   /** Returns what this attempt has changed, without regard to earlier ones. */
   Execution execution() {
     boolean changes =

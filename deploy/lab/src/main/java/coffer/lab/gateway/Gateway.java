@@ -29,6 +29,7 @@ public final class Gateway implements AutoCloseable {
   private static final int CONNECTIONS_MAX = 4096;
   private static final int BACKLOG = 1024;
   private static final long CHECK_NANOS = 500_000_000;
+  private static final int FAILURE_MILLIS_MAX = 1_000;
 
   private final Routes routes;
   private final Traffic traffic;
@@ -37,7 +38,7 @@ public final class Gateway implements AutoCloseable {
   private final Map<String, ServerSocketChannel> servers = new LinkedHashMap<>();
   private final List<Thread> acceptors = new ArrayList<>();
   private final Set<Wire> clients = ConcurrentHashMap.newKeySet();
-  private final Set<Exchange> current = ConcurrentHashMap.newKeySet();
+  private final Map<Exchange, MessageHead> current = new ConcurrentHashMap<>();
   private volatile boolean closed;
 
   private Gateway(List<Zone> zones, Traffic traffic, RequestListener listener, LocalPages pages) {
@@ -141,26 +142,42 @@ public final class Gateway implements AutoCloseable {
           .run(routes.of(zone, call));
     }
     listener.arrived(request.header("user-agent", ""));
+    awaitEarlierFailure(request);
     var now = Instant.now();
     var nodes = routes.of(zone, call);
     var reached = nodes.getFirst().zone();
     var interference = traffic.on(reached, call, request, now);
     var attempt = traffic.attempts().of(request, now);
     var exchange = new Exchange(client, tunnel, request, call, reached, interference, now);
-    current.add(exchange);
+    current.put(exchange, request);
     listener.begun();
     try {
       return exchange.run(nodes);
     } finally {
-      current.remove(exchange);
       var completed = exchange.completed(attempt);
       var execution = traffic.attempts().execution(completed, exchange.execution());
       if (execution.failed(completed)) {
         traffic.attempts().failed(request, attempt, completed.end());
       }
+      current.remove(exchange);
       interference.ended();
       listener.completed(completed, execution);
     }
+  }
+
+  /**
+   * A failure is noted only after the client has got it. A quick retry on another connection waits
+   * for that, or it would count as a new request.
+   */
+  private void awaitEarlierFailure(MessageHead request) {
+    current.forEach(
+        (exchange, earlier) -> {
+          if (exchange.isFailing() && Attempts.mayRepeat(request, earlier)) {
+            for (int ms = 0; ms < FAILURE_MILLIS_MAX && current.containsKey(exchange); ms++) {
+              Throttle.Pause.nanos(1_000_000);
+            }
+          }
+        });
   }
 
   private void check() {
@@ -168,7 +185,7 @@ public final class Gateway implements AutoCloseable {
       for (var node : routes.nodes()) {
         Thread.ofVirtual().name("gateway-check").start(node::check);
       }
-      current.forEach(Exchange::endIfClientLeft);
+      current.keySet().forEach(Exchange::endIfClientLeft);
       Throttle.Pause.nanos(CHECK_NANOS);
     }
   }

@@ -3,12 +3,12 @@ package coffer.lab.gateway;
 /** What became of a request, as far as it is known. Written by the thread that serves it. */
 final class Outcome {
   String zone;
-  int status;
+  volatile int status;
 
   /** The status that the node gave, even if a fault kept it from the client; 0 if it gave none. */
   int statusOfNode;
 
-  String error = "";
+  volatile String error = "";
   String etag = "";
   Change change = Change.NONE;
   long sent;
