@@ -1,6 +1,7 @@
 package coffer.node.cluster.health;
 
 import coffer.node.cluster.status.DriveReport;
+import coffer.node.cluster.topology.VoterPolicy;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,7 +20,7 @@ final class FullVoters {
    */
   static boolean leaveAMajority(List<Optional<DriveReport>> dataFolders) {
     long full = dataFolders.stream().flatMap(Optional::stream).filter(FullVoters::isFull).count();
-    return full == 0 || 2 * (dataFolders.size() - full) > dataFolders.size() + 1;
+    return full == 0 || dataFolders.size() - full >= VoterPolicy.majority(dataFolders.size() + 1);
   }
 
   private static boolean isFull(DriveReport folder) {

@@ -65,10 +65,9 @@ final class ProgressWatch {
             System::nanoTime,
             CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS));
     replicas = index.replicas().stream().map(ReplicaWatch::new).toList();
-    var watches = replicas;
     index.judgeElectionsBy(
         group ->
-            watches.stream()
+            replicas.stream()
                 .filter(one -> one.group().equals(group))
                 .allMatch(ReplicaWatch::canElect));
   }

@@ -55,8 +55,9 @@ record Survivor(
 
     /** The ids of the nodes whose replicas the group counts on. */
     Set<String> holders() {
-      return seats.keySet().stream()
-          .filter(node -> seats.get(node) == Phase.FILLING || seats.get(node) == Phase.HOLDING)
+      return seats.entrySet().stream()
+          .filter(seat -> seat.getValue().runs())
+          .map(Map.Entry::getKey)
           .collect(Collectors.toSet());
     }
 
