@@ -43,6 +43,9 @@ public final class RatisLog implements ReplicatedLog {
 
   private static final long SNAPSHOT_TIMEOUT_MS = 60_000;
 
+  /** How often a starting replica that waits to lead looks whether it has got other voters. */
+  private static final long VOTERS_CHECK_MS = 100;
+
   /**
    * Reached only if the process was suspended, since a leader that loses its quorum steps down
    * earlier.
@@ -331,17 +334,25 @@ public final class RatisLog implements ReplicatedLog {
     changed(new Leadership(false, leadership().term()));
   }
 
-  /** Waits until this replica leads; false on a timeout. */
-  synchronized boolean awaitLeader(long millis) throws InterruptedException {
+  /**
+   * Waits until this replica leads or is no longer the only voter; false on a timeout. A replica
+   * whose disk is from the time when it was alone may hear from its group's leader first.
+   */
+  boolean awaitLeadOrOtherVoters(long millis) throws InterruptedException {
     var deadline = System.nanoTime() + millis * 1_000_000;
-    while (!leadership.leader()) {
-      var left = (deadline - System.nanoTime()) / 1_000_000;
-      if (left <= 0) {
+    while (loneVoter() && !leadsAfterWait()) {
+      if (System.nanoTime() - deadline > 0) {
         return false;
       }
-      wait(left);
     }
     return true;
+  }
+
+  private synchronized boolean leadsAfterWait() throws InterruptedException {
+    if (!leadership.leader()) {
+      wait(VOTERS_CHECK_MS);
+    }
+    return leadership.leader();
   }
 
   /** Corrects the leadership if events of Ratis arrived out of order. */

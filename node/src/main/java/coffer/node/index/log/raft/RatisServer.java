@@ -209,7 +209,7 @@ public final class RatisServer implements ReplicatedLogs {
       if (!replica.log.loneVoter()) {
         continue;
       }
-      if (!replica.log.awaitLeader(LEADER_WAIT_MS)) {
+      if (!replica.log.awaitLeadOrOtherVoters(LEADER_WAIT_MS)) {
         throw new IOException(
             "no leader of the group "
                 + replica.name
