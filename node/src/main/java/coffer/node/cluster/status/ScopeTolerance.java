@@ -299,12 +299,9 @@ final class ScopeTolerance {
     var reported =
         reports.groups().stream().filter(group -> group.name().equals(listed.name())).findAny();
     var voters = reported.map(this::voters).orElse(Margin.atMost(0));
-    limit(
-        voters,
-        voters.nodes() == 0
-            ? "the index has no voter to spare"
-            : "the index has too few voters to spare",
-        "the index would have no quorum");
+    var spare = voters.nodes() == 0 ? "no voter to spare" : "too few voters to spare";
+    boolean led = reported.filter(group -> !group.leader().isEmpty()).isPresent();
+    limit(voters, "the index has " + (led ? spare : "no leader"), "the index would have no quorum");
     if (reported.isEmpty()) {
       needAllBut(
           reports.members().stream()

@@ -82,6 +82,7 @@ final class IndexNodesTest {
   void withoutTheirQuorumNoProbePasses() {
     assertTrue(StoreProbes.readable(cluster.status()));
     ledBy("");
+    assertEquals("the index has no leader", cluster.status().canFail().limit());
     cluster.node("c").down = true;
     cluster.node("d").down = true;
     assertTrue(conditions().contains("INDEX_NODES_UNAVAILABLE"));
