@@ -29,12 +29,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.ObjLongConsumer;
 import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The index of a data folder that no node serves, for the steps of a rotation of the root key. Each
  * can be repeated after a crash, blocks, and throws {@link DamagedLogException} for damage.
  */
 public final class StoppedIndex {
+  private static final Logger LOG = LoggerFactory.getLogger(StoppedIndex.class);
   private static final String REGION = BucketGroups.REGION;
   private static final long CACHE_BYTES = 8 << 20;
 
@@ -87,9 +90,20 @@ public final class StoppedIndex {
     return names;
   }
 
-  /** As {@link StoppedRows#requireEntries}, for all groups of a data folder. */
+  /**
+   * As {@link StoppedRows#requireEntries}, for all groups of a data folder. It warns of missing
+   * rows that the log can give back, since the disk has still lost something.
+   */
   static void requireEntries(Path data, String zone) {
-    requireEntries(data.resolve("raft"), folders(data, zone));
+    var raft = data.resolve("raft");
+    var folders = folders(data, zone);
+    requireEntries(raft, folders);
+    folders.forEach(
+        (group, folder) -> {
+          if (Files.notExists(folder.resolve("CURRENT")) && new StoppedLog(raft, group).exists()) {
+            LOG.warn("the index in {} is missing; it is rebuilt from the log", folder);
+          }
+        });
   }
 
   private static void requireEntries(Path raft, Map<String, Path> folders) {

@@ -7,9 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import coffer.kms.ring.KeyRing;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.Samples;
+import coffer.node.runtime.Folders;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
@@ -32,6 +36,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** Tests of the index of a node with real actors, Ratis and RocksDB. */
 final class IndexNodeTest {
@@ -82,6 +87,35 @@ final class IndexNodeTest {
     try (var node = start(copy)) {
       check(node);
     }
+  }
+
+  @Test
+  void missingRowsAreRebuiltWithAWarning() throws IOException {
+    var log = (Logger) LoggerFactory.getLogger(StoppedIndex.class);
+    var logged = new ListAppender<ILoggingEvent>();
+    logged.start();
+    log.addAppender(logged);
+    var copy = folder.resolve("copy");
+    var data = folder.resolve("data");
+    var rows = copy.resolve("index/region");
+    try {
+      try (var node = start(data)) {
+        write(node);
+        copyTree(data, copy);
+      }
+      Folders.delete(rows);
+      try (var node = start(copy)) {
+        check(node);
+      }
+    } finally {
+      log.detachAppender(logged);
+    }
+    assertEquals(
+        List.of("the index in " + rows + " is missing; it is rebuilt from the log"),
+        logged.list.stream()
+            .map(ILoggingEvent::getFormattedMessage)
+            .filter(line -> line.contains(folder.toString()))
+            .toList());
   }
 
   private static void write(IndexNode node) {
