@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.junit.jupiter.api.Tag;
@@ -129,6 +130,38 @@ final class InterruptedChangeTest {
 
       cluster.awaitLeader().propose("after");
       awaitTexts(List.of("after"), a, b, c);
+    }
+  }
+
+  @Test
+  void listenerThatAloneKnowsOfItsDemotionGivesTheMissingVote() {
+    var heardUpTo = new AtomicLong(Long.MAX_VALUE);
+    try (var cluster = new TestCluster(folder)) {
+      var d = cluster.joining("d").start();
+      cluster.gate =
+          new LogGate() {
+            @Override
+            public boolean admitsLeader(String peer, long term, long committed) {
+              return committed <= heardUpTo.get();
+            }
+          };
+      var voters = cluster.formed("a", "b", "c");
+      var a = voters.get(0);
+      var b = voters.get(1);
+      var c = voters.get(2);
+      change(a, List.of(a, b, c, d), List.of());
+      long before = a.propose("before").index();
+      awaitTexts(List.of("before"), b, c, d);
+
+      // They take the joint configuration, but nothing that follows its commit.
+      heardUpTo.set(before);
+      begin(a, voters, List.of(d), d);
+      await("the end of the change", () -> d.log().tail(LogPosition.NONE).voters().size() == 1);
+      a.stop();
+      heardUpTo.set(Long.MAX_VALUE);
+
+      cluster.awaitLeader().propose("after");
+      awaitTexts(List.of("before", "after"), b, c, d);
     }
   }
 

@@ -16,7 +16,6 @@ import org.apache.ratis.util.LifeCycle;
  * There is one of these for each group.
  */
 final class FailedElection {
-  private static final Field ROLE = RatisInternals.field("RaftServerImpl", "role");
   private static final Field ELECTION = RatisInternals.field("RoleInfo", "leaderElection");
   private static final Field STATE = RatisInternals.field("LeaderElection", "lifeCycle");
   private static final Method FOLLOW =
@@ -57,7 +56,7 @@ final class FailedElection {
     if (!division.getInfo().isCandidate() || !division.getInfo().isAlive()) {
       return false;
     }
-    var role = RatisInternals.get(ROLE, division);
+    var role = RatisInternals.role(division);
     var election = ((AtomicReference<?>) RatisInternals.get(ELECTION, role)).get();
     return election == null
         || ((LifeCycle) RatisInternals.get(STATE, election)).getCurrentState().isClosingOrClosed();

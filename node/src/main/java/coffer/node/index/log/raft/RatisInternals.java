@@ -2,12 +2,19 @@ package coffer.node.index.log.raft;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import org.apache.ratis.server.RaftServer;
 
 /** Access to private members of Ratis's server, for the workarounds that its API does not allow. */
 final class RatisInternals {
   private static final String PACKAGE = "org.apache.ratis.server.impl.";
+  private static final Field ROLE = field("RaftServerImpl", "role");
 
   private RatisInternals() {}
+
+  /** The {@code RoleInfo} of a replica. */
+  static Object role(RaftServer.Division division) {
+    return get(ROLE, division);
+  }
 
   static Field field(String type, String name) {
     try {
