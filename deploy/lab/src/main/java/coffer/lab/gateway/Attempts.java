@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * clients, a request that repeats a failed one within a minute is taken for its retry.
  */
 final class Attempts {
+  private static final String INVOCATION_ID = "amz-sdk-invocation-id";
   private static final int REMEMBERED = 10_000;
   private static final Duration RETRY_WITHIN = Duration.ofMinutes(1);
 
@@ -38,7 +39,7 @@ final class Attempts {
   private long given;
 
   Attempt of(MessageHead request, Instant now) {
-    var sent = request.header("amz-sdk-invocation-id");
+    var sent = request.header(INVOCATION_ID);
     if (sent.isPresent()) {
       var details = request.header("amz-sdk-request", "");
       int number = Math.max(1, number(details, "attempt="));
@@ -56,13 +57,13 @@ final class Attempts {
 
   /** Whether the request would count as the retry of the earlier one, if that has failed. */
   static boolean mayRepeat(MessageHead request, MessageHead earlier) {
-    return !request.headers().containsKey("amz-sdk-invocation-id")
+    return !request.headers().containsKey(INVOCATION_ID)
         && identity(request).equals(identity(earlier));
   }
 
   /** Remembers a failed attempt of a client that sends no ids. */
   void failed(MessageHead request, Attempt attempt, Instant now) {
-    if (!request.headers().containsKey("amz-sdk-invocation-id")) {
+    if (!request.headers().containsKey(INVOCATION_ID)) {
       synchronized (this) {
         failed.put(identity(request), new Failed(attempt, now));
       }
