@@ -8,6 +8,7 @@ import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
+import coffer.node.peer.PeerServer;
 import coffer.node.runtime.clock.AwakeTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -221,8 +222,15 @@ public final class Reachability {
       log(member, "");
     } else if (failure != null && isRefusal(member, StageFailure.cause(failure))) {
       node.presence.refused(now);
-      log(member, Reason.of(StageFailure.cause(failure)));
+      log(member, reason(StageFailure.cause(failure)));
     }
+  }
+
+  /** Every release answers for its report once it has started. */
+  private static String reason(Throwable refusal) {
+    return refusal instanceof PeerException peer && PeerServer.saysNoHandler(peer)
+        ? "it is starting"
+        : Reason.of(refusal);
   }
 
   private boolean isRefusal(Member member, Throwable failure) {
