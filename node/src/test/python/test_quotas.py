@@ -5,6 +5,7 @@ import http.client
 import json
 import os
 import re
+import time
 import unittest
 import urllib.error
 import urllib.parse
@@ -19,6 +20,7 @@ from botocore.exceptions import ClientError
 
 ENDPOINT = os.environ["AWS_ENDPOINT_URL"]
 assert ENDPOINT.startswith("http://127.0.0.1:"), ENDPOINT
+NODES = os.environ.get("COFFER_NODES", ENDPOINT).split()
 SESSION = boto3.Session()
 ROOT = SESSION.get_credentials()
 WRITERS = 32
@@ -107,9 +109,15 @@ def race(write, times):
     return outcomes.count("OK")
 
 
-def metric(series):
-    with urllib.request.urlopen(ENDPOINT + "/-/metrics") as page:
+def metric_of(node, series):
+    with urllib.request.urlopen(node + "/-/metrics") as page:
         return next(int(line.split()[-1]) for line in page.read().decode().splitlines() if line.startswith(series))
+
+
+def metric(series):
+    """Of all nodes: the sum of a counter, or the highest value of a gauge."""
+    values = [metric_of(node, series) for node in NODES]
+    return sum(values) if "_total" in series else max(values)
 
 
 class Quotas(unittest.TestCase):
@@ -218,6 +226,9 @@ class Quotas(unittest.TestCase):
         put(directory, "k", 100, s3)
         manage("UpdateAccountQuota", AccountId="quota-tenant", Bytes="300")
         self.assertEqual(20, race(lambda n: put(general[n % 2], f"k{n}", 10, s3), 48))
+        if len(NODES) > 1:
+            # A node without the index may learn of that use up to two seconds later, as the manual says.
+            time.sleep(2)
         with self.assertRaisesRegex(ClientError, r"The account \d{12} has a quota of 300 bytes and uses 300"):
             s3.put_object(Bucket=directory, Key="more", Body=b"x")
         self.assertEqual({"Bytes": 300, "Objects": 21}, manage("GetAccount", AccountId="quota-tenant")["Account"]["Use"])

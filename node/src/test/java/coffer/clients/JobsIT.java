@@ -43,8 +43,13 @@ final class JobsIT {
       interrupted("start", server);
       server.killAndRestartEmbedded();
       interrupted("check", server);
-      double counted = server.metric("coffer_job_tasks_total");
-      assertTrue(counted > 0 && counted < 3000, "counted after the kill: " + counted);
+      double counted = 0;
+      for (var node : server.withCompanions()) {
+        counted += node.metric("coffer_job_tasks_total");
+      }
+      // In a cluster, the job may have run on a node that was not killed.
+      int most = server.withCompanions().size() > 1 ? 3000 : 2999;
+      assertTrue(counted > 0 && counted <= most, "counted after the kill: " + counted);
       interrupted("cancel", server);
     }
   }

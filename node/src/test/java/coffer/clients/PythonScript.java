@@ -48,6 +48,10 @@ record PythonScript(String name, Map<String, String> environment, List<String> a
     var builder = new ProcessBuilder(words).redirectErrorStream(true);
     var variables = builder.environment();
     variables.putAll(clientOf(endpoint));
+    if (server.withCompanions().size() > 1) {
+      var all = server.withCompanions().stream().map(node -> node.endpoint().toString());
+      variables.put("COFFER_NODES", String.join(" ", all.toList()));
+    }
     variables.putAll(environment);
     var process = builder.start();
     var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

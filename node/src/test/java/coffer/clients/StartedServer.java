@@ -222,9 +222,14 @@ final class StartedServer implements AutoCloseable {
     return data;
   }
 
-  /** The data folders of all nodes of its store: one, except in the {@link StorageNodeForm}. */
+  /** All nodes of its store: one, except in the {@link StorageNodeForm}. */
+  List<StartedServer> withCompanions() {
+    return Stream.concat(Stream.of(this), companions.stream()).toList();
+  }
+
+  /** The data folders of these nodes. */
   List<Path> allData() {
-    return Stream.concat(Stream.of(this), companions.stream()).map(StartedServer::data).toList();
+    return withCompanions().stream().map(StartedServer::data).toList();
   }
 
   int port() {
