@@ -120,6 +120,12 @@ def metric(series):
     return sum(values) if "_total" in series else max(values)
 
 
+def wait_for_other_leaders():
+    """In a cluster they learn of an account's use up to two seconds later, as the manual says."""
+    if len(NODES) > 1:
+        time.sleep(2)
+
+
 class Quotas(unittest.TestCase):
     def test_concurrent_objects_and_parts_fill_the_bytes_exactly(self):
         bucket = limited("quota-race", "<Bytes>1000000</Bytes>")
@@ -226,13 +232,12 @@ class Quotas(unittest.TestCase):
         put(directory, "k", 100, s3)
         manage("UpdateAccountQuota", AccountId="quota-tenant", Bytes="300")
         self.assertEqual(20, race(lambda n: put(general[n % 2], f"k{n}", 10, s3), 48))
-        if len(NODES) > 1:
-            # A node without the index may learn of that use up to two seconds later, as the manual says.
-            time.sleep(2)
+        wait_for_other_leaders()
         with self.assertRaisesRegex(ClientError, r"The account \d{12} has a quota of 300 bytes and uses 300"):
             s3.put_object(Bucket=directory, Key="more", Body=b"x")
         self.assertEqual({"Bytes": 300, "Objects": 21}, manage("GetAccount", AccountId="quota-tenant")["Account"]["Use"])
         s3.delete_object(Bucket=directory, Key="k")
+        wait_for_other_leaders()
         self.assertEqual("OK", put(general[0], "more", 100, s3))
 
 
