@@ -340,7 +340,7 @@ public final class RatisLog implements ReplicatedLog {
    */
   boolean awaitLeadOrOtherVoters(long millis) throws InterruptedException {
     var deadline = System.nanoTime() + millis * 1_000_000;
-    while (loneVoter() && !leadsAfterWait()) {
+    while (loneVoter() && !awaitLeader(VOTERS_CHECK_MS)) {
       if (System.nanoTime() - deadline > 0) {
         return false;
       }
@@ -348,11 +348,17 @@ public final class RatisLog implements ReplicatedLog {
     return true;
   }
 
-  private synchronized boolean leadsAfterWait() throws InterruptedException {
-    if (!leadership.leader()) {
-      wait(VOTERS_CHECK_MS);
+  /** Waits until this replica leads; false on a timeout. */
+  private synchronized boolean awaitLeader(long millis) throws InterruptedException {
+    var deadline = System.nanoTime() + millis * 1_000_000;
+    while (!leadership.leader()) {
+      var left = (deadline - System.nanoTime()) / 1_000_000;
+      if (left <= 0) {
+        return false;
+      }
+      wait(left);
     }
-    return leadership.leader();
+    return true;
   }
 
   /** Corrects the leadership if events of Ratis arrived out of order. */
