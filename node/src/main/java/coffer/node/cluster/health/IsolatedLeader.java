@@ -8,8 +8,9 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Decides when a leader hands over because calls do not pass between it and other nodes. Writes
- * travel as calls, so Raft would keep such a leader for ever. For one thread.
+ * Decides when a leader hands over because calls do not pass between it and other nodes, or because
+ * it lacks the region's keys. No write then reaches its log, so Raft would keep it for ever. For
+ * one thread.
  */
 final class IsolatedLeader {
   /** Longer than the nodes take to agree that one of them has died or returned. */

@@ -88,7 +88,8 @@ final class ProgressWatch {
         reports.members().stream().map(Member::nodeId).filter(id -> !id.equals(self)).toList();
     linkTimers.keySet().retainAll(Set.copyOf(others));
     unlinked = others.stream().filter(id -> linkTimer(id).hasLasted(!linked.contains(id))).toList();
-    replicas.forEach(replica -> replica.tick(reports, unlinked));
+    boolean regionBehind = diskStalled.getAsBoolean() || replicas.getFirst().isBehind();
+    replicas.forEach(replica -> replica.tick(reports, unlinked, regionBehind));
     lastinglyCutOff = cutOffTimer.hasLasted(cutOff);
     keys.tick(!replicas.getFirst().isDetached() && !diskStalled.getAsBoolean());
     if (reports.members().size() == 1 && index.known()) {

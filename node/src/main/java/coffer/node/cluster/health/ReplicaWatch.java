@@ -6,13 +6,10 @@ import coffer.node.cluster.status.Progress;
 import coffer.node.cluster.status.Reports;
 import coffer.node.index.IndexNode;
 import coffer.node.index.log.LogPeer;
-import coffer.node.peer.Member;
 import coffer.node.runtime.clock.ConditionTimer;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,8 +40,9 @@ final class ReplicaWatch {
    * To be called at each {@link ProgressWatch#TICK}, by one thread. Never blocks.
    *
    * @param unlinked as in {@link Progress}
+   * @param regionBehind whether this node does not keep up with the region
    */
-  void tick(Reports reports, List<String> unlinked) {
+  void tick(Reports reports, List<String> unlinked, boolean regionBehind) {
     var log = replica.log();
     var led = reports.ledVoters(group());
     long latest = led.stream().mapToLong(NodeStatus.Group::applied).max().orElse(0);
@@ -55,16 +53,19 @@ final class ReplicaWatch {
 
     canElect = !log.leadership().leader() || FullVoters.leaveAMajority(dataFolders(reports));
 
+    boolean lacksKeys = regionBehind && Successors.needsRegion(group());
     var successor =
-        unlinked.isEmpty() || !log.leadership().leader()
-            ? Optional.<String>empty()
-            : betterLeader(reports, unlinked);
+        log.leadership().leader() && (lacksKeys || !unlinked.isEmpty())
+            ? Successors.better(group(), reports, unlinked, lacksKeys, voters().size(), answering())
+            : Optional.<String>empty();
     if (isolation.shouldHandOver(successor.isPresent())) {
       // A transfer that fails is repeated after a pause.
       var _ = log.transferLeadership(successor.orElseThrow());
       LOG.warn(
-          "calls do not pass between this node and {}; handing the leadership of {} over",
-          unlinked,
+          "{}; handing the leadership of {} over",
+          lacksKeys
+              ? "this node does not keep up with the region"
+              : "calls do not pass between this node and " + unlinked,
           group());
     }
   }
@@ -89,27 +90,16 @@ final class ReplicaWatch {
     return canElect;
   }
 
-  private Optional<String> betterLeader(Reports reports, List<String> unlinked) {
-    var nodes = reports.map().directory().holders(group(), reports.members());
-    Function<List<String>, Long> countInGroup =
-        ids -> nodes.stream().map(Member::nodeId).filter(ids::contains).count();
-    var voters = replica.log().members().voters().stream().map(LogPeer::id).toList();
+  private List<String> voters() {
+    return replica.log().members().voters().stream().map(LogPeer::id).toList();
+  }
+
+  /** The other voters that answer this leader's Raft. */
+  private List<String> answering() {
     var silences = replica.log().silences();
-    var others = new ArrayList<IsolatedLeader.Voter>();
-    for (var node : nodes) {
-      var peer = node.raftPeer();
-      if (voters.contains(peer) && isBrief(silences.getOrDefault(peer, SILENT_AFTER))) {
-        var brokenLinks =
-            Optional.ofNullable(reports.byNode().get(node.nodeId()))
-                .filter(report -> !reports.recency().slow().contains(report.id()))
-                .map(NodeStatus::findings)
-                .filter(found -> !found.diskFull() && found.progress().keepsUpWith(group()))
-                .map(found -> found.progress().unlinked())
-                .map(countInGroup);
-        others.add(new IsolatedLeader.Voter(peer, !unlinked.contains(node.nodeId()), brokenLinks));
-      }
-    }
-    return IsolatedLeader.betterLeader(voters.size(), countInGroup.apply(unlinked), others);
+    return voters().stream()
+        .filter(peer -> isBrief(silences.getOrDefault(peer, SILENT_AFTER)))
+        .toList();
   }
 
   private static boolean isBrief(Duration silence) {

@@ -27,14 +27,14 @@ import java.util.TreeMap;
 /**
  * Nodes {@code a}, {@code b}, {@code c}, each a zone, whose reports tests change. {@code a} leads.
  */
-final class ReportingNodes {
+public final class ReportingNodes {
   static final List<String> IDS = List.of("a", "b", "c");
 
   final Map<String, Node> nodes = new TreeMap<>();
   final Set<String> emptyGroups = new HashSet<>();
   final Set<String> out = new HashSet<>();
   final Map<Scope, Layout> layouts = new HashMap<>();
-  final List<GroupDirectory.Group> moreGroups = new ArrayList<>();
+  public final List<GroupDirectory.Group> moreGroups = new ArrayList<>();
   Recency recency = Recency.NONE;
   List<String> voters;
   Margin margin = Margin.UNLIMITED;
@@ -42,14 +42,14 @@ final class ReportingNodes {
   Levels levels = new Levels(5, Map.of("a", 5, "b", 5, "c", 5));
 
   /** What a node reports. */
-  static final class Node {
+  public static final class Node {
     Member.State state = Member.State.ACTIVE;
     boolean down;
     boolean earlierRelease;
     boolean compared = true;
-    boolean full;
+    public boolean full;
     boolean indexDamaged;
-    Progress progress = Progress.UNREPORTED;
+    public Progress progress = Progress.UNREPORTED;
     boolean sweepPaused;
     boolean strict;
     CertificateState certificate = CertificateState.SOUND;
@@ -77,13 +77,13 @@ final class ReportingNodes {
     this(IDS);
   }
 
-  ReportingNodes(List<String> ids) {
+  public ReportingNodes(List<String> ids) {
     voters = ids;
     ids.forEach(id -> nodes.put(id, new Node()));
     ids.forEach(id -> emptyGroups.add("zone/z" + id));
   }
 
-  Node node(String id) {
+  public Node node(String id) {
     return Objects.requireNonNull(nodes.get(id));
   }
 
@@ -112,7 +112,7 @@ final class ReportingNodes {
     };
   }
 
-  Reports reports() {
+  public Reports reports() {
     var byNode = new HashMap<String, NodeStatus>();
     nodes.forEach(
         (id, node) -> {
