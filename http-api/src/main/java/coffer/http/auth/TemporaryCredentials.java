@@ -26,6 +26,8 @@ public final class TemporaryCredentials {
   private static final int TOKEN_CHARS_MAX = 4096;
   private static final int UNPACKED_BYTES_MAX = 64 * 1024;
   private static final int OPENED_MAX = 4096;
+  private static final int CODE_AT = 15;
+  private static final int CODE_CHARS = 5;
   private static final String REFERENCE = "sts:";
   private static final RowCodec<TemporaryTicket> CODEC = new RowCodec<>(TemporaryTicket.class);
 
@@ -69,8 +71,20 @@ public final class TemporaryCredentials {
     }
   }
 
-  public String newAccessKeyId() {
-    return seal.newAccessKeyId();
+  /** Generates an ID that has 55 random bits, and ends with a code over them and the account. */
+  public String newAccessKeyId(String account) {
+    return withCode(seal.newAccessKeyId(), account);
+  }
+
+  /** Whether the ID has the account's code. That of another account has it once in 2^25 cases. */
+  public boolean isOfAccount(String accessKeyId, String account) {
+    return accessKeyId.length() > CODE_AT && withCode(accessKeyId, account).equals(accessKeyId);
+  }
+
+  private String withCode(String id, String account) {
+    var start = id.substring(0, CODE_AT);
+    // With its line break the text is no access key ID, whose secret the code would be a part of.
+    return start + seal.code(start + "\n" + account, CODE_CHARS);
   }
 
   /** Issues credentials; empty if session policies and tags are too large for a token. */

@@ -84,7 +84,7 @@ final class CredentialIssuer {
     var ticket =
         new TemporaryTicket(
             kind,
-            credentials.newAccessKeyId(),
+            credentials.newAccessKeyId(issuer.account()),
             issuer.arn(),
             issuer.id(),
             session.name(),

@@ -31,6 +31,7 @@ public final class StsOperations {
   private static final Pattern TEMPORARY_ID = Pattern.compile("ASIA[A-Z0-9]{16}");
 
   private final IamService iam;
+  private final TemporaryCredentials credentials;
   private final CredentialIssuer issuer;
   private final WebIdentityExchange exchange;
   private final Clock clock;
@@ -55,6 +56,7 @@ public final class StsOperations {
       Optional<SignOnSettings> signOn) {
     this.identities = identities;
     this.iam = iam;
+    this.credentials = credentials;
     this.issuer = new CredentialIssuer(iam, credentials, clock);
     this.exchange = new WebIdentityExchange(iam, issuer, clock, region, signOn);
     this.clock = clock;
@@ -136,22 +138,21 @@ public final class StsOperations {
   }
 
   /**
-   * The ID of a temporary key is random, and is stored nowhere. So its account is known only if the
-   * key has signed this request, or if the store has no other account.
+   * The ID of a temporary key is stored nowhere, so each account's code is tried. The IDs of
+   * earlier releases and of directory buckets' sessions have none. Their account is known only if
+   * the key has signed this request, or if the store has no other account.
    */
   private Optional<String> accountOfTemporaryKey(String id, StsCall call) {
     if (!TEMPORARY_ID.matcher(id).matches()) {
       return Optional.empty();
     }
     var own = call.principal().account();
-    if (id.equals(call.caller().accessKeyId())
-        || iam.directory().accounts().known().ids().stream().allMatch(own::equals)) {
+    var accounts = iam.directory().accounts().known().ids();
+    if (id.equals(call.caller().accessKeyId()) || accounts.stream().allMatch(own::equals)) {
       return Optional.of(own);
     }
-    throw new IamException(
-        Code.ValidationError,
-        "In a store with several accounts, only its holder can learn the account of a temporary"
-            + " access key: call GetCallerIdentity with it.");
+    var matching = accounts.stream().filter(one -> credentials.isOfAccount(id, one)).toList();
+    return matching.size() == 1 ? Optional.of(matching.getFirst()) : Optional.empty();
   }
 
   private StsContext context(StsCall call, SessionRequest session, Optional<TrustedRole> role) {

@@ -5,6 +5,8 @@ import coffer.http.s3.accesspoint.AccessPoints;
 import coffer.http.s3.operation.event.Listeners;
 import coffer.http.s3.operation.event.Notifications;
 import coffer.iam.binding.PrincipalBinding;
+import coffer.iam.directory.AccountDirectory;
+import coffer.iam.directory.AccountHost;
 import coffer.iam.directory.IamDirectory;
 import coffer.iam.operation.IamService;
 import coffer.kms.key.RootKeySealer;
@@ -27,6 +29,7 @@ import coffer.store.replication.StrandedBuckets;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** The real services over key rings in memory that are empty. */
@@ -45,11 +48,12 @@ public final class EmptyServices {
   }
 
   /** An identity service over one that is empty. */
-  public static IamService iam(Clock clock) {
+  public static IamService iam(Clock clock, String... accounts) {
     var ring = new MemoryKeyRing();
     return new IamService(
         ring,
-        new IamDirectory(ring, List.of()),
+        new IamDirectory(
+            ring, List.of(), new AccountDirectory(ring, "", Set.of(accounts), AccountHost.ALONE)),
         RootKey.copyOf(new byte[32]),
         UserPolicies::check,
         new SecureRandom(),

@@ -88,7 +88,7 @@ final class TwoAccounts {
   }
 
   TwoAccounts(Optional<SignOnSettings> signOn) {
-    IamService iam = EmptyServices.iam(CLOCK);
+    IamService iam = EmptyServices.iam(CLOCK, ACCOUNT, OTHER);
     var identities =
         new ReplicatedIdentities(
             new ConfiguredIdentities(List.of(account(ACCOUNT, ROOT), account(OTHER, OTHER_ROOT))),

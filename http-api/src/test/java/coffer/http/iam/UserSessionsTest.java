@@ -133,6 +133,21 @@ final class UserSessionsTest {
   }
 
   @Test
+  void accessKeyInfoNamesTheAccountOfAnotherHoldersTemporaryKey() {
+    var assumedByOther =
+        cloud.assume(cloud.user(TwoAccounts.OTHER_ROOT, "bob", policy(ALL)), role).keys();
+    var ofOther = cloud.sts(TwoAccounts.OTHER_ROOT, "GetSessionToken").keys();
+    assertEquals(ACCOUNT, accountOf(assumedByOther.id()).text("Account"), "that of the role");
+    assertEquals(ACCOUNT, accountOf(federate(ann).keys().id()).text("Account"));
+    assertEquals(TwoAccounts.OTHER, accountOf(ofOther.id()).text("Account"));
+    accountOf("ASIAAAAAAAAAAAAAAAAA").refused("ValidationError", "not known");
+  }
+
+  private Answer accountOf(String accessKeyId) {
+    return cloud.sts(ann, "GetAccessKeyInfo", "AccessKeyId=" + accessKeyId);
+  }
+
+  @Test
   void accessKeyInfoCanBeDenied() {
     var id = "AccessKeyId=" + ann.id();
     var bob = cloud.user(ROOT, "bob", policy(ONLY_FEDERATION));
