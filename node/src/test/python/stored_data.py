@@ -23,6 +23,8 @@ Those three gave a key's ID in its rotation status. The descriptions have its AR
 
 data-0.4.0.tar.gz and data-0.4.0.json were made like those of d4fd2f4, with the archive of release 0.4.0. There the object
 "table" has packed shards. Jobs and ended sessions are left out, because a node deletes them after some time.
+
+From 0.5.0 on, SavedRelease.java makes the folders and their descriptions.
 """
 
 import base64

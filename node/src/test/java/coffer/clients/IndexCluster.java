@@ -76,6 +76,11 @@ final class IndexCluster implements AutoCloseable {
     }
   }
 
+  /** Starts the data folders of such a cluster. */
+  static IndexCluster reopen(List<Path> folders) throws Exception {
+    return new IndexCluster(new JoinedNodes(folders));
+  }
+
   /** For a test that adds or removes nodes. */
   JoinedNodes nodes() {
     return nodes;

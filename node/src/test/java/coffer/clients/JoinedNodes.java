@@ -48,6 +48,29 @@ final class JoinedNodes implements AutoCloseable {
     nodes.add(StartedServer.embeddedIn(data, clock, options(ZONE)));
   }
 
+  /** Starts the folders of a stopped cluster in one zone, at new addresses. */
+  JoinedNodes(List<Path> folders) throws Exception {
+    clock = InstantSource.system();
+    options = List.of();
+    var ports = new ArrayList<Integer>();
+    for (var _ : folders) {
+      ports.add(FreePorts.inARow(3));
+    }
+    var id = DataFolder.openUnlocked(folders.getFirst()).clusterId();
+    together(
+        folders,
+        data -> {
+          int at = folders.indexOf(data);
+          return added(
+              StartedServer.embeddedIn(
+                  data,
+                  "--cluster-host=127.0.0.1",
+                  "--cluster-port=" + ports.get(at),
+                  "--cluster-id=" + id,
+                  "--join=127.0.0.1:" + ports.get(at == 0 ? 1 : 0)));
+        });
+  }
+
   StartedServer first() {
     return nodes.getFirst();
   }

@@ -4,6 +4,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,9 +31,16 @@ final class RawClient {
           .connectTimeout(Duration.ofSeconds(10))
           .build();
   private final URI endpoint;
+  private final Clock clock;
 
   RawClient(URI endpoint) {
+    this(endpoint, Clock.systemUTC());
+  }
+
+  /** With the clock by which {@link #sign} dates requests. */
+  RawClient(URI endpoint, Clock clock) {
     this.endpoint = endpoint;
+    this.clock = clock;
   }
 
   /** Credentials of a session, from CreateSession's answer. */
@@ -170,6 +178,7 @@ final class RawClient {
                         .request(unsigned.build())
                         .payload(ContentStreamProvider.fromByteArray(body))
                         .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, service)
+                        .putProperty(AwsV4HttpSigner.SIGNING_CLOCK, clock)
                         .putProperty(AwsV4HttpSigner.REGION_NAME, StartedServer.REGION)
                         .putProperty(AwsV4HttpSigner.DOUBLE_URL_ENCODE, false)
                         .putProperty(AwsV4HttpSigner.NORMALIZE_PATH, false));

@@ -3,17 +3,21 @@ package coffer.clients;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The data folder of a node of an earlier release with one of each kind of thing, and a description
  * of it; {@code src/test/python/stored_data.py} says how it was made.
  */
 final class StoredData {
-  private static final Path TESTS =
-      Path.of(System.getProperty("coffer.checkout"), "node", "src", "test");
+  static final Path RESOURCES =
+      Path.of(System.getProperty("coffer.checkout"), "node", "src", "test", "resources");
 
   private static final String FIRST_RELEASE = "7904da4";
 
@@ -25,9 +29,23 @@ final class StoredData {
   }
 
   static Path unpack(String release, Path into) throws Exception {
-    var archive = TESTS.resolve("resources").resolve("data-" + release + ".tar.gz");
-    run(new ProcessBuilder("tar", "-xzf", archive.toString(), "-C", into.toString()));
+    var archive = RESOURCES.resolve("data-" + release + ".tar.gz");
+    run("tar", "-xzf", archive.toString(), "-C", into.toString());
     return into.resolve("data");
+  }
+
+  static StartedServer startWithDrives(Path data) throws Exception {
+    return startWithDrives(data, InstantSource.system());
+  }
+
+  /** The drives have new paths, so the name of a missing one would add a new drive. */
+  static StartedServer startWithDrives(Path data, InstantSource clock) throws Exception {
+    var drives =
+        IntStream.rangeClosed(1, 5)
+            .mapToObj(number -> data.resolveSibling("drive" + number))
+            .filter(Files::exists)
+            .flatMap(drive -> Stream.of("--drive", drive.toString()));
+    return StartedServer.embeddedIn(data, clock, drives.toArray(String[]::new));
   }
 
   /** Compares all that a server has, as clients see it. */
@@ -46,13 +64,13 @@ final class StoredData {
 
   private static void compare(String command, String release, StartedServer server)
       throws Exception {
-    var description = TESTS.resolve("resources").resolve("data-" + release + ".json").toString();
+    var description = RESOURCES.resolve("data-" + release + ".json").toString();
     new PythonScript("stored_data.py", Map.of(), List.of(command, description))
         .run(server, server.endpoint("127.0.0.1"), 5);
   }
 
-  private static void run(ProcessBuilder builder) throws Exception {
-    var process = builder.redirectErrorStream(true).start();
+  static void run(String... command) throws Exception {
+    var process = new ProcessBuilder(command).redirectErrorStream(true).start();
     var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertEquals(0, process.waitFor(), output);
   }

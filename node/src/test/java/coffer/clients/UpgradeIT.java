@@ -19,8 +19,6 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,10 +76,10 @@ final class UpgradeIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"d4fd2f4", "0.4.0"})
+  @ValueSource(strings = {"d4fd2f4", "0.4.0", "0.5.0"})
   void codedObjectsQueueAndQuotaOnSixDrivesAreKept(String release, @TempDir Path folder)
       throws Exception {
-    try (var server = startWithDrives(StoredData.unpack(release, folder))) {
+    try (var server = StoredData.startWithDrives(StoredData.unpack(release, folder))) {
       StoredData.assertHeldBy(release, server);
       new HealthPages(server.endpoint()).await(UpgradeIT::isHealthyButForItsAge);
       server.restart();
@@ -99,25 +97,15 @@ final class UpgradeIT {
 
   /** They are lost before the first start, so that release wrote the mirror and the parity. */
   @ParameterizedTest
-  @ValueSource(strings = {"d4fd2f4", "0.4.0"})
+  @ValueSource(strings = {"d4fd2f4", "0.4.0", "0.5.0"})
   void fourOfSixDrivesHaveEverything(String release, @TempDir Path folder) throws Exception {
     var data = StoredData.unpack(release, folder);
     Folders.delete(data);
     Folders.delete(folder.resolve("drive4"));
-    try (var server = startWithDrives(data)) {
+    try (var server = StoredData.startWithDrives(data)) {
       StoredData.assertHeldBy(release, server);
       assertTrue(server.metric("coffer_decoded_reads_total") >= 2);
     }
-  }
-
-  /** The drives have new paths, so the name of a missing one would add a new drive. */
-  private static StartedServer startWithDrives(Path data) throws Exception {
-    var drives =
-        IntStream.rangeClosed(1, 5)
-            .mapToObj(number -> data.resolveSibling("drive" + number))
-            .filter(Files::exists)
-            .flatMap(drive -> Stream.of("--drive", drive.toString()));
-    return StartedServer.embeddedIn(data, drives.toArray(String[]::new));
   }
 
   @Test
