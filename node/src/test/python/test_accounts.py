@@ -79,6 +79,13 @@ class Accounts(unittest.TestCase):
         manage("SuspendAccount", AccountId=account)
         self.assertNotIn("Code", manage("DeleteAccount", AccountId=account))
 
+    def test_anybody_learns_the_account_of_a_temporary_key(self):
+        created = manage("CreateAccount", AccountName="issuer")
+        issued = client("sts", created["AccessKey"]).get_session_token()["Credentials"]
+        operator = SESSION.client("sts", endpoint_url=ENDPOINT)
+        self.assertEqual(created["Account"]["AccountId"], operator.get_access_key_info(AccessKeyId=issued["AccessKeyId"])["Account"])
+        self.assertEqual("ValidationError", outcome(operator.get_access_key_info, AccessKeyId="ASIA" + "A" * 16))
+
     def test_suspension_closes_every_way_in(self):
         key, s3 = tenant("suspended")
         read = {"Bucket": "suspended", "Key": "k"}
@@ -91,7 +98,6 @@ class Accounts(unittest.TestCase):
         operator.create_bucket(Bucket="copies")
         sts, kms = client("sts", key), client("kms", key)
         issued = sts.get_session_token()["Credentials"]
-        self.assertEqual("ValidationError", outcome(sts.get_access_key_info, AccessKeyId=issued["AccessKeyId"]))
         temporary = client("s3", issued)
         directory = "suspended--zone1-az1--x-s3"
         s3.create_bucket(
