@@ -132,9 +132,16 @@ public final class StsOperations {
             .accessKey(id)
             .map(found -> found.value().account())
             .or(() -> accountOfTemporaryKey(id, call))
-            .orElseThrow(
-                () -> new IamException(Code.ValidationError, "The access key ID is not known."));
+            .orElseThrow(() -> unknownKey(id));
     return new Fields().with("Account", account);
+  }
+
+  private static IamException unknownKey(String id) {
+    var advice =
+        TEMPORARY_ID.matcher(id).matches()
+            ? " If CreateSession or a release before 0.5.0 has issued it, ask its holder."
+            : "";
+    return new IamException(Code.ValidationError, "The access key ID is not known." + advice);
   }
 
   /**

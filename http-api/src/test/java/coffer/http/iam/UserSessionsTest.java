@@ -140,7 +140,7 @@ final class UserSessionsTest {
     assertEquals(ACCOUNT, accountOf(assumedByOther.id()).text("Account"), "that of the role");
     assertEquals(ACCOUNT, accountOf(federate(ann).keys().id()).text("Account"));
     assertEquals(TwoAccounts.OTHER, accountOf(ofOther.id()).text("Account"));
-    accountOf("ASIAAAAAAAAAAAAAAAAA").refused("ValidationError", "not known");
+    accountOf("ASIAAAAAAAAAAAAAAAAA").refused("ValidationError", "ask its holder");
   }
 
   private Answer accountOf(String accessKeyId) {
