@@ -2,9 +2,6 @@ package coffer.node.cluster.health;
 
 import coffer.node.runtime.clock.ConditionTimer;
 import java.time.Duration;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
@@ -23,34 +20,10 @@ final class IsolatedLeader {
   private final ConditionTimer isolation;
   private long notBeforeNanos;
 
-  /**
-   * Another voter that answers Raft.
-   *
-   * @param linked whether calls pass between it and the leader, in both directions
-   * @param brokenLinks the number of the group's nodes that it is not linked to; empty if unknown
-   */
-  record Voter(String raftPeer, boolean linked, Optional<Long> brokenLinks) {}
-
   IsolatedLeader(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
     isolation = new ConditionTimer(nanoTime, ProgressWatch.TICK, ISOLATION_MAX);
     notBeforeNanos = nanoTime.getAsLong();
-  }
-
-  /**
-   * A voter through which more nodes could write: one with fewer broken links, or one of a majority
-   * that only Raft reaches. Pure.
-   *
-   * @param voters the number of all voters, with the leader
-   * @param brokenLinks those of the leader
-   */
-  static Optional<String> betterLeader(int voters, long brokenLinks, List<Voter> others) {
-    var unlinked = others.stream().filter(voter -> !voter.linked()).toList();
-    return others.stream()
-        .filter(voter -> voter.brokenLinks().orElse(brokenLinks) < brokenLinks)
-        .min(Comparator.comparing(voter -> voter.brokenLinks().orElseThrow()))
-        .or(() -> unlinked.stream().filter(_ -> 2 * unlinked.size() > voters).findFirst())
-        .map(Voter::raftPeer);
   }
 
   /** To be called at each {@link ProgressWatch#TICK}. */

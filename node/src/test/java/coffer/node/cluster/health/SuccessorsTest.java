@@ -2,11 +2,13 @@ package coffer.node.cluster.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import coffer.node.cluster.health.Successors.Voter;
 import coffer.node.cluster.status.Progress;
 import coffer.node.cluster.status.ReportingNodes;
 import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.Scope;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,5 +63,25 @@ final class SuccessorsTest {
     assertEquals("e", better(cut, false));
     report("e", NONE, cut);
     assertEquals("none", better(cut, false), "a is dead");
+  }
+
+  private static String among(int voters, long brokenLinks, Voter... others) {
+    return Successors.betterLeader(voters, brokenLinks, List.of(others)).orElse("none");
+  }
+
+  @Test
+  void partialPartitionMovesTheLeadToTheNodeThatReachesAll() {
+    assertEquals("b", among(3, 1, new Voter("b", true, Optional.of(0L))));
+    assertEquals("none", among(3, 1, new Voter("b", true, Optional.of(1L))), "c is dead");
+    assertEquals("none", among(3, 1, new Voter("b", true, Optional.empty())), "b is slow");
+  }
+
+  @Test
+  void votersThatOnlyRaftReachesTakeOverIfTheyAreAMajority() {
+    var b = new Voter("b", false, Optional.empty());
+    var c = new Voter("c", false, Optional.empty());
+    assertEquals("b", among(3, 2, b, c));
+    assertEquals("none", among(3, 2, b));
+    assertEquals("none", among(5, 2, b, c));
   }
 }
