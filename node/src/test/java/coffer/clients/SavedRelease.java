@@ -25,7 +25,7 @@ final class SavedRelease {
    * Writes {@code data-NAME.tar.gz} and its description: a standalone node with six drives, and the
    * answers of CreateSession for a session that was ended and for a later one.
    */
-  static void saveStandalone(String name, Path folder, Path into) throws Exception {
+  static void saveStandalone(String name, Path folder) throws Exception {
     var settings = Files.writeString(folder.resolve("conf"), "new-buckets-unblocked = true");
     var saved = folder.resolve("standalone");
     var options = new ArrayList<>(List.of("--config=" + settings));
@@ -36,7 +36,7 @@ final class SavedRelease {
       script(server, "stored_data.py", "fill-more");
       script(server, "stored_work.py", "fill");
       var description = script(server, "stored_data.py", "describe");
-      Files.writeString(into.resolve("data-" + name + ".json"), description);
+      Files.writeString(StoredData.RESOURCES.resolve("data-" + name + ".json"), description);
 
       var raw = new RawClient(server.endpoint());
       Files.writeString(saved.resolve("ended-session"), call(raw, "GET", "?session"));
@@ -46,7 +46,7 @@ final class SavedRelease {
 
       new HealthPages(server.endpoint()).await(status -> status.healthy());
       server.stop();
-      pack(saved, into.resolve("data-" + name + ".tar.gz"));
+      pack(saved, StoredData.RESOURCES.resolve("data-" + name + ".tar.gz"));
     }
   }
 
@@ -54,7 +54,7 @@ final class SavedRelease {
    * Writes {@code data-cluster-NAME.tar.gz}: the folders of a storage node and of three index
    * nodes, and a backup of that cluster.
    */
-  static void saveCluster(String name, Path folder, Path into) throws Exception {
+  static void saveCluster(String name, Path folder) throws Exception {
     var saved = Files.createDirectory(folder.resolve("cluster"));
     try (var cluster = IndexCluster.start(folder)) {
       var storage = cluster.storageNode();
@@ -68,7 +68,7 @@ final class SavedRelease {
         StoredData.run("cp", "-a", data.toString(), saved.resolve("node" + i).toString());
       }
     }
-    pack(saved, into.resolve("data-cluster-" + name + ".tar.gz"));
+    pack(saved, StoredData.RESOURCES.resolve("data-cluster-" + name + ".tar.gz"));
   }
 
   static String script(StartedServer server, String name, String command) throws Exception {

@@ -10,28 +10,30 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /** Opens what the releases from 0.5.0 on have saved beyond the content of {@link UpgradeIT}. */
 @StartsCluster
 final class SavedReleaseIT {
   private static final String SAVE = "coffer.save";
+  static final List<String> RELEASES = List.of("0.5.0");
 
   @Test
   @EnabledIfSystemProperty(named = SAVE, matches = ".+")
   void save(@TempDir Path folder) throws Exception {
-    SavedRelease.saveStandalone(System.getProperty(SAVE), folder, StoredData.RESOURCES);
-    SavedRelease.saveCluster(System.getProperty(SAVE), folder, StoredData.RESOURCES);
+    SavedRelease.saveStandalone(System.getProperty(SAVE), folder);
+    SavedRelease.saveCluster(System.getProperty(SAVE), folder);
   }
 
   @ParameterizedTest
-  @ValueSource(strings = "0.5.0")
+  @FieldSource("RELEASES")
   void jobsUsersAndLocksAreKept(String release, @TempDir Path folder) throws Exception {
     try (var server = StoredData.startWithDrives(StoredData.unpack(release, folder))) {
       assertHasWork(server);
@@ -40,7 +42,7 @@ final class SavedReleaseIT {
 
   /** A session lasts five minutes, so node and client go back to the time at which it was saved. */
   @ParameterizedTest
-  @ValueSource(strings = "0.5.0")
+  @FieldSource("RELEASES")
   void endedSessionStaysEnded(String release, @TempDir Path folder) throws Exception {
     var data = StoredData.unpack(release, folder);
     var saved = Instant.parse(Files.readString(folder.resolve("time")));
@@ -60,7 +62,7 @@ final class SavedReleaseIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = "0.5.0")
+  @FieldSource("RELEASES")
   void clusterWithIndexNodesStarts(String release, @TempDir Path folder) throws Exception {
     StoredData.unpack("cluster-" + release, folder);
     var folders = IntStream.range(0, SavedRelease.NODES).mapToObj(i -> folder.resolve("node" + i));
@@ -71,7 +73,7 @@ final class SavedReleaseIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = "0.5.0")
+  @FieldSource("RELEASES")
   void backupOfThatClusterIsRestored(String release, @TempDir Path folder) throws Exception {
     StoredData.unpack("cluster-" + release, folder);
     var data = folder.resolve("restored");
