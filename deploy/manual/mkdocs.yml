@@ -30,6 +30,11 @@ theme:
       primary: black
       toggle: {icon: material/brightness-4, name: Use the system's colors}
 extra_css: [manual.css]
+extra:
+  # The logo would link to the folder, which a browser shows as a list of files if the site is opened from disk.
+  homepage: index.html
+  # These run before the theme's own script.
+  polyfills: [search-names.js]
 
 # The theme's source maps and its search in other languages would add 2 MB to each package.
 exclude_docs: |

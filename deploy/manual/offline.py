@@ -27,7 +27,7 @@ log = logging.getLogger("mkdocs.hooks.offline")
 
 
 def on_config(config: MkDocsConfig) -> None:
-    config.extra["polyfills"] = [SCRIPT]
+    config.extra["polyfills"] = [SCRIPT, *(script for script in config.extra["polyfills"] if "://" not in script)]
     # These are for a public web server: the page for errors has absolute links, and the site map needs the site's address.
     config.theme.static_templates.clear()
 

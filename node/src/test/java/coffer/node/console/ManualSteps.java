@@ -88,7 +88,7 @@ record ManualSteps(ConsoleBrowser browser, Path site) {
   }
 
   /** Searches the manual that begins at this URL, which must load nothing from elsewhere. */
-  void search(URI start) {
+  void search(URI start) throws IOException {
     var foreign = new ArrayList<String>();
     var page = browser.page();
     Consumer<Request> check =
@@ -101,10 +101,24 @@ record ManualSteps(ConsoleBrowser browser, Path site) {
     page.onRequest(check);
     try {
       page.navigate(start + "concepts.html");
-      page.getByRole(AriaRole.TEXTBOX, new Page.GetByRoleOptions().setName("Search"))
-          .pressSequentially("QUORUM_LOST");
+      var box = page.getByRole(AriaRole.TEXTBOX, new Page.GetByRoleOptions().setName("Search"));
+      var results = page.locator(".md-search-result__link");
+      for (var name : List.of("--cluster-id-file", "kms:ReEncryptFrom", "x-amz-request-id")) {
+        box.fill(name);
+        box.press("End");
+        var best = URI.create(results.first().getAttribute("href"));
+        assertTrue(
+            Files.readString(site.resolve(start.relativize(best).getPath())).contains(name),
+            name + " in " + best);
+        box.clear();
+        box.press("End");
+        page.waitForCondition(() -> results.count() == 0);
+      }
+      box.pressSequentially("QUORUM_LOST");
       page.locator(".md-search-result a[href*='reference/health.html']").first().click();
       page.locator("tr#QUORUM_LOST").waitFor();
+      page.locator("header .md-logo").click();
+      page.waitForURL(url -> url.endsWith("/index.html"));
     } finally {
       page.offRequest(check);
     }
