@@ -2,6 +2,7 @@ package coffer.node.storage.repair;
 
 import coffer.node.peer.partition.Difference;
 import coffer.node.peer.partition.ListedBlob;
+import coffer.node.peer.partition.Share;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Scope;
 import java.util.ArrayList;
@@ -34,6 +35,11 @@ record BlobPieces(Scope scope, String blobId, long storedBytes, List<PieceId> pi
 
   BlobPieces with(List<PieceId> others) {
     return new BlobPieces(scope, blobId, storedBytes, others);
+  }
+
+  /** Those of the pieces that the node should hold. */
+  BlobPieces within(Share share) {
+    return with(pieces.stream().filter(share.pieces(scope, blobId)::contains).toList());
   }
 
   List<String> texts() {

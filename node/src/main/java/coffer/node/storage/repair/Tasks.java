@@ -84,10 +84,19 @@ final class Tasks {
     this.rescue = rescue;
   }
 
-  /** The tasks for a page of a comparison, those with the fewest spare pieces first. */
+  /**
+   * The tasks for a page of a comparison, those with the fewest spare pieces first. The layout may
+   * have changed since the comparison began, as it does when a new node catches up with the index.
+   */
   List<Task> of(List<BlobPieces> page) throws InterruptedException {
+    var share = Share.of(node.view());
+    var wanted =
+        page.stream()
+            .map(blob -> blob.within(share))
+            .filter(blob -> !blob.pieces().isEmpty())
+            .toList();
     var drives = new Once();
-    return locate(page).stream()
+    return locate(wanted).stream()
         .filter(found -> !found.blob().pieces().isEmpty())
         .map(found -> task(found, Optional.empty(), drives))
         .sorted(Comparator.comparingInt(Task::spare))

@@ -10,6 +10,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerHandler;
+import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Slot;
@@ -26,6 +27,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -71,6 +73,18 @@ final class LayoutRepairTest {
       cluster.repair.assertInPlace(blob);
       assertEquals(0, progress(0).missing());
     }
+  }
+
+  @Test
+  void nodeThatLearnsTheLayoutDuringAComparisonBuildsNoCopyOfACodedBlob() {
+    var blob = cluster.repair.store(LENGTH, false);
+    nodes.forEach(node -> cluster.stale.put(node, ClusterMap.hashed(cluster.members())));
+    for (var node : nodes) {
+      cluster.repair.beforeRowsAreRead = () -> cluster.stale.remove(node);
+      cluster.repair.healing(node).tick();
+    }
+    assertEquals(Map.of(), cluster.stale);
+    cluster.repair.assertInPlace(blob);
   }
 
   @Test
