@@ -84,9 +84,11 @@ final class LaterDaysIT {
       var data = Files.createDirectory(top.resolve("heir"));
       Files.move(lost.getFirst().data().resolve("chunks"), data.resolve("chunks"));
       var heir = cluster.joinIn(data, JoinedNodes.ZONE);
-      awaitHealthy(first, 2);
+      JoinedNodes.await(first, status -> status.groups().getFirst().voters().size() == 2);
       assertArrayEquals(CONTENT, read(first));
+      // Without this command, the layout would wait ten minutes for the third node's successor.
       assertSays(run(first, "layout apply --code auto"), "exit 0");
+      awaitHealthy(first, 2);
       heir.restart();
 
       var mistyped = cluster.join(OTHER_ZONE).getFirst();

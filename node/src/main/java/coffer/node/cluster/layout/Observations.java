@@ -127,7 +127,7 @@ final class Observations {
       heirSinceNanos.clear();
     }
     stored.scopes().values().stream()
-        .flatMap(its -> its.beforeOut().stream())
+        .flatMap(its -> Stream.concat(Stream.of(its.current()), its.beforeOut().stream()))
         .filter(before -> Planning.placed(before).size() > ids.size())
         .flatMap(before -> Succession.heirs(before, ids).values().stream())
         .forEach(heir -> heirSinceNanos.putIfAbsent(heir, nowNanos));

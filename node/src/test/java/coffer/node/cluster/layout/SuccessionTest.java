@@ -8,6 +8,7 @@ import coffer.node.peer.placement.Layout;
 import coffer.node.peer.placement.SlotTable;
 import coffer.node.planner.Movement;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,6 +74,15 @@ final class SuccessionTest {
     assertSameSlots(before, region.add(id(1, 1), 3, FakeRegion.TB).settle().layout());
     assertEquals(region.members.keySet(), Planning.placed(region.layout()));
     assertEquals(Optional.empty(), region.rows.of(FakeRegion.ALL).orElseThrow().beforeOut());
+  }
+
+  @Test
+  void successorThatComesBeforeAnyNewLayoutWaitsForTheOthersToo() {
+    var region = region(3, 3);
+    var before = region.layout();
+    region.members.keySet().retainAll(Set.of(id(0, 0)));
+    assertEquals("5+4", region.add(id(2, 1), 3, FakeRegion.TB).pass(9).code());
+    assertSameSlots(before, region.add(id(1, 1), 3, FakeRegion.TB).settle().layout());
   }
 
   @Test
