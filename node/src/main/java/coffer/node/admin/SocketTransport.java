@@ -5,6 +5,7 @@ import coffer.admin.AdminJson;
 import coffer.admin.AdminReader;
 import coffer.admin.AdminRoute;
 import coffer.kms.stage.Reason;
+import coffer.node.config.DataFolder;
 import coffer.node.peer.FolderSocket;
 import coffer.store.text.PercentCoding;
 import java.io.EOFException;
@@ -95,7 +96,15 @@ record SocketTransport(Path data) implements AdminTransport {
               ? "this user may not enter "
                   + data
                   + ": run the command as the node's user, or use --url"
-              : "no running node serves " + data);
+              : "no running node serves " + data + adviceIfWithoutStore());
     }
+  }
+
+  /** A node that has lost its data folder may still run from a mirror on another drive. */
+  private String adviceIfWithoutStore() {
+    return DataFolder.exists(data)
+        ? ""
+        : ". It holds no store: if its disk is not mounted, name another drive of the node with"
+            + " --drive";
   }
 }

@@ -1,5 +1,6 @@
 package coffer.node.cli.doctor;
 
+import coffer.node.storage.file.Inodes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -58,6 +59,13 @@ final class DiskChecks {
 
   private static Finding space(DiskFacts disk) {
     var free = "%.1f GiB free".formatted((double) disk.usableBytes() / (1L << 30));
+    var scarce = disk.inodes().filter(Inodes::areBelowReserve);
+    if (scarce.isPresent()) {
+      return Finding.warning(
+          "space",
+          "%s, but only %d inodes: the disk takes no new objects. Remove files from it"
+              .formatted(free, scarce.get().free()));
+    }
     return disk.usableBytes() < Math.min(FREE_BYTES, disk.totalBytes() / 2)
         ? Finding.warning(
             "space",

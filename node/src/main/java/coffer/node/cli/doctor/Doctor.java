@@ -2,6 +2,7 @@ package coffer.node.cli.doctor;
 
 import coffer.kms.stage.Reason;
 import coffer.node.cluster.status.ClusterStatus;
+import coffer.node.config.DataFolder;
 import coffer.node.config.NodeSettings;
 import coffer.node.folder.mirror.Home;
 import coffer.node.runtime.machine.Machine;
@@ -33,11 +34,15 @@ public final class Doctor {
     var data = settings.data().toAbsolutePath();
     try {
       findings.addAll(DiskChecks.of(DiskFacts.measure(existing(data))));
-      if (Files.exists(data)) {
+      if (DataFolder.exists(data)) {
         findings.addAll(HealthChecks.of(data));
+      }
+      if (Files.exists(data)) {
         findings.addAll(FolderChecks.of(settings, System.getProperty("user.name")));
       } else {
-        findings.add(Finding.ok("data folder", data + " is created at the first start"));
+        findings.add(
+            FolderChecks.withoutStore(
+                settings, Finding.ok("data folder", data + " is created at the first start")));
       }
     } catch (IOException failed) {
       findings.add(Finding.problem("data folder", "cannot be used: " + Reason.of(failed)));

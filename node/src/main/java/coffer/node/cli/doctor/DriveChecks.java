@@ -2,6 +2,7 @@ package coffer.node.cli.doctor;
 
 import coffer.kms.stage.Reason;
 import coffer.node.cli.doctor.Finding.Level;
+import coffer.node.storage.drive.DriveIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,9 +64,12 @@ final class DriveChecks {
           : new Examined(folder, device(folder), List.of(unmade));
     }
     try {
+      if (known && DriveIdentity.in(folder).isEmpty()) {
+        return Examined.unusable(folder, "it holds no drive: mount its disk, or replace the drive");
+      }
       return new Examined(folder, device(folder), disk(folder, DiskFacts.measure(folder)));
     } catch (IOException failed) {
-      return Examined.unusable(folder, "cannot be written: " + Reason.of(failed));
+      return Examined.unusable(folder, "cannot be used: " + Reason.of(failed));
     }
   }
 

@@ -7,6 +7,7 @@ import coffer.kms.stage.Reason;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
+import coffer.node.folder.mirror.Home;
 import coffer.node.peer.tls.AuthorityInfo;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.peer.tls.TlsException;
@@ -33,7 +34,13 @@ final class FolderChecks {
     var findings = new ArrayList<Finding>();
     findings.add(access(data, user));
     if (isEmpty(data)) {
-      findings.add(Finding.ok(SUBJECT, "empty, initialized at the first start"));
+      findings.add(
+          withoutStore(
+              settings,
+              Finding.warning(
+                  SUBJECT,
+                  "it is empty, so a start creates a new store. If it should hold one, mount its"
+                      + " disk, or name another drive of the node with --drive")));
       return findings;
     }
     try {
@@ -54,9 +61,25 @@ final class FolderChecks {
     return findings;
   }
 
+  /** A folder without a store is a problem if the drives show that its disk is not mounted. */
+  static Finding withoutStore(NodeSettings settings, Finding ifNew) {
+    try {
+      Home.requireWholeOrNew(settings);
+      return ifNew;
+    } catch (StartException refused) {
+      return Finding.problem(SUBJECT, Reason.of(refused));
+    }
+  }
+
+  /** A new file system has {@code lost+found}, and others may be mounted on folders in it. */
   private static boolean isEmpty(Path folder) throws IOException {
-    try (var files = Files.list(folder)) {
-      return files.findAny().isEmpty();
+    try (var files = Files.newDirectoryStream(folder)) {
+      for (var file : files) {
+        if (!file.endsWith("lost+found") && !(Files.isDirectory(file) && isEmpty(file))) {
+          return false;
+        }
+      }
+      return true;
     }
   }
 

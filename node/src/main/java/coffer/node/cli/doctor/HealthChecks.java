@@ -12,11 +12,22 @@ import java.util.List;
 final class HealthChecks {
   private static final String SUBJECT = "health";
 
+  /** The conditions that ask nothing of the operator. */
+  private static final List<ConditionKind> HARMLESS =
+      List.of(
+          ConditionKind.BLOBS_MOVING,
+          ConditionKind.BLOBS_QUARANTINED,
+          ConditionKind.DRIVES_DRAINING,
+          ConditionKind.DATA_FOLDER_RESTORED,
+          ConditionKind.ERASURE_PENDING,
+          ConditionKind.STRICT_MODE);
+
   private HealthChecks() {}
 
   static List<Finding> of(Path data) {
     if (!FolderSocket.BACKUP.isServed(data)) {
-      return List.of(Finding.ok(SUBJECT, "unknown, because no node is running on this folder"));
+      return List.of(
+          Finding.warning(SUBJECT, "unknown, because no node is running on this folder"));
     }
     try {
       return of(FolderStatus.of(data).conditions());
@@ -38,9 +49,9 @@ final class HealthChecks {
     var text = condition.name() + ": " + condition.summary() + " " + condition.next();
     return switch (condition.severity()) {
       case INFO ->
-          condition.name().equals(ConditionKind.DRIVES_SHARE_FILE_SYSTEM.name())
-              ? Finding.warning(SUBJECT, text)
-              : Finding.ok(SUBJECT, text);
+          HARMLESS.stream().anyMatch(kind -> kind.name().equals(condition.name()))
+              ? Finding.ok(SUBJECT, text)
+              : Finding.warning(SUBJECT, text);
       case UNKNOWN, WARNING -> Finding.warning(SUBJECT, text);
       case ERROR -> Finding.problem(SUBJECT, text);
     };

@@ -72,7 +72,7 @@ public final class Home implements AutoCloseable {
     try {
       var settings = drives.search().placed(given);
       var run = drives.choice().map(choice -> runOf(choice, settings));
-      if (run.isEmpty() && settings.cluster().flatMap(ClusterSettings::join).isEmpty()) {
+      if (run.isEmpty()) {
         requireWholeOrNew(settings);
       }
       drives.markCopies();
@@ -100,7 +100,11 @@ public final class Home implements AutoCloseable {
     };
   }
 
-  private static void requireWholeOrNew(NodeSettings settings) {
+  /** Refuses a folder that lacks its store, unless the node is new or joins a cluster. Blocks. */
+  public static void requireWholeOrNew(NodeSettings settings) {
+    if (settings.cluster().flatMap(ClusterSettings::join).isPresent()) {
+      return;
+    }
     if (MirrorFolder.isIncomplete(settings.data())) {
       throw new StartException(
           "the data folder %s is an incomplete copy: give the node's other drives with --drive"

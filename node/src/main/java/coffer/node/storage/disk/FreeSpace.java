@@ -38,9 +38,6 @@ public final class FreeSpace {
   /** What must be freed before a full disk takes objects again, or a quarter of the reserve. */
   private static final long RELIEF_BYTES_MAX = 64L << 20;
 
-  /** Kept for the files of the databases and logs, or a tenth of few. */
-  private static final long RESERVE_INODES_MAX = 1024;
-
   /** With fewer inodes, the log and the index cannot begin their next files. */
   private static final long LAST_INODES = 16;
 
@@ -142,12 +139,7 @@ public final class FreeSpace {
       }
       var counted = Inodes.of(folder);
       hasLastInodes = counted.filter(inodes -> inodes.free() < LAST_INODES).isEmpty();
-      outOfInodes =
-          counted
-              .filter(
-                  inodes ->
-                      inodes.free() < Math.min(RESERVE_INODES_MAX, inodes.total() / SCARCE_PART))
-              .isPresent();
+      outOfInodes = counted.filter(Inodes::areBelowReserve).isPresent();
       checkedAtNanos = System.nanoTime();
     }
     return usableBytes;

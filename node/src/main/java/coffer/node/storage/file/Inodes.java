@@ -23,6 +23,9 @@ public record Inodes(long total, long free) {
   private static final int AVAILABLE = 7;
   private static final int END = 32;
 
+  /** Kept for the files of the databases and logs, or a tenth of few. */
+  private static final long RESERVE_MAX = 1024;
+
   /** Linking takes a tenth of a second, for which nobody waits. */
   private static final CompletableFuture<Optional<MethodHandle>> STATVFS =
       CompletableFuture.supplyAsync(Inodes::link);
@@ -37,6 +40,11 @@ public record Inodes(long total, long free) {
       LOG.debug("no count of inodes on this system", unsupported);
       return Optional.empty();
     }
+  }
+
+  /** Whether so few are free that the disk takes no new objects. */
+  public boolean areBelowReserve() {
+    return free < Math.min(RESERVE_MAX, total / 10);
   }
 
   /** Empty if they are not known, or not limited. Blocks. */

@@ -35,10 +35,12 @@ final class DriveChecksTest {
     var flush = Duration.ofMillis(1);
     assertEquals(
         List.of(Level.OK),
-        DriveChecks.disk(drive, new DiskFacts("xfs", 100 * GIB, 50 * GIB, flush)).stream()
+        DriveChecks.disk(drive, new DiskFacts("xfs", 100 * GIB, 50 * GIB, Optional.empty(), flush))
+            .stream()
             .map(Finding::level)
             .toList());
-    var flaws = DriveChecks.disk(drive, new DiskFacts("nfs", 100 * GIB, 50 * GIB, flush));
+    var flaws =
+        DriveChecks.disk(drive, new DiskFacts("nfs", 100 * GIB, 50 * GIB, Optional.empty(), flush));
     assertTrue(flaws.getFirst().toString().startsWith("problem  drive /a, file system: nfs"));
   }
 
@@ -46,7 +48,7 @@ final class DriveChecksTest {
   void foldersAreLeftAsTheyWere(@TempDir Path folder) throws IOException {
     var empty = Files.createDirectory(folder.resolve("empty"));
     var absent = folder.resolve("absent");
-    var found = DriveChecks.of(folder.resolve("data"), List.of(empty), List.of(empty, absent));
+    var found = DriveChecks.of(folder.resolve("data"), List.of(empty), List.of(absent));
     assertTrue(found.toString().contains("problem  drive " + absent), found.toString());
     assertTrue(found.getLast().text().startsWith(folder.resolve("data") + ", " + empty + " are"));
     assertEquals(List.of("empty"), List.of(folder.toFile().list()));
