@@ -204,10 +204,7 @@ final class BlobHealth {
                 ConditionKind.BLOBS_DEGRADED,
                 degraded(),
                 "too few copies or shards, but can be read."),
-            about(
-                ConditionKind.BLOBS_MISPLACED,
-                misplaced(),
-                "yet to be copied to a node or drive that should have it."),
+            aboutMisplaced(),
             about(
                 ConditionKind.BLOBS_MOVING,
                 in(State.MOVING),
@@ -251,6 +248,18 @@ final class BlobHealth {
         : condition.advising(
             "Start or replace the nodes that are down, and stop no others. Their pieces are rebuilt"
                 + " elsewhere only once they are out.");
+  }
+
+  /** Until a census has found the blobs, each shard that a node lacks may be of another one. */
+  private Stream<Condition> aboutMisplaced() {
+    long blobs = misplaced();
+    boolean ofPieces =
+        blobs > Math.max(1, in(State.MISPLACED)) && !reports.map().layouts().isEmpty();
+    return ConditionKind.BLOBS_MISPLACED.of(
+        blobs,
+        (ofPieces ? "Up to " : "")
+            + StatusText.count(blobs, "blob has ", "blobs have ")
+            + "yet to be copied to a node or drive that should have it.");
   }
 
   private static Stream<Condition> about(ConditionKind kind, long blobs, String rest) {

@@ -57,8 +57,8 @@ public enum ConditionKind {
           + " restart the node."),
   DISK_FULL(
       Severity.ERROR,
-      "Delete objects, enlarge the disk, or add drives or nodes. If deletes fail too, remove other"
-          + " files from the disk of the data folder."),
+      "The disk lacks space or inodes. Delete objects, enlarge the disk, or add drives or nodes. If"
+          + " deletes fail too, remove other files from the disk of the data folder."),
   BELOW_MIN_REDUNDANCY(
       Severity.ERROR,
       "Bring back, replace or add drives or nodes, choose a stronger code, or lower the setting"
@@ -133,7 +133,8 @@ public enum ConditionKind {
   NODES_JOINING(Severity.WARNING, "Wait. If this lasts for minutes, check their logs."),
   LAYOUT_BEHIND(
       Severity.WARNING,
-      "Wait. If this lasts, check that new nodes answer, and that the region has a leader."),
+      "Wait; after a recovery, for up to ten minutes in which further replacements may join. If"
+          + " this lasts, check that new nodes answer, and that the region has a leader."),
   REBUILD_HELD_BACK(
       Severity.WARNING, "Start them, or add nodes or drives that can take their data."),
   ZONE_SPLIT(

@@ -69,9 +69,16 @@ public final class DriveCapacity {
           .map(least -> least * nodes.size() / Math.min(Placement.COPIES, nodes.size()));
     }
     var shards = layout.get().shards().filter(new SlotMargins(scope, reports)::takes);
-    var written = new Layout(layout.get().version(), layout.get().copies(), shards);
+    var topology = new Topology(nodes);
+    long free = room(layout.get(), shards, topology);
+    return Optional.of(free > 0 ? free : room(layout.get(), Optional.empty(), topology));
+  }
+
+  /** The room for blobs that are written as these shards, or else as copies. */
+  private static long room(Layout layout, Optional<Layout.Shards> shards, Topology topology) {
+    long free =
+        Outlook.usableBytes(new Layout(layout.version(), layout.copies(), shards), topology);
     // The planner takes a full drive to have one byte.
-    long free = Outlook.usableBytes(written, new Topology(nodes));
-    return Optional.of(free < BlobStore.CHUNK_BYTES ? 0 : free);
+    return free < BlobStore.CHUNK_BYTES ? 0 : free;
   }
 }

@@ -56,6 +56,7 @@ final class BlobHealthTest {
     cluster.node("b").missing = 123;
     assertEquals(List.of("BLOBS_MISPLACED 3", "BLOBS_MOVING 40"), cluster.conditions());
     assertFalse(cluster.status().healthy());
+    assertTrue(StatusPage.text(cluster.status()).contains("Up to 3 blobs"), "they may be shards");
   }
 
   @Test

@@ -66,6 +66,12 @@ final class CanFailTest {
   }
 
   @Test
+  void withAFullDriveAmongThoseThatTheCodeNeedsTheRoomIsThatForCopies() {
+    drives("b", State.SERVING, State.SERVING, State.FULL);
+    assertEquals(2 * 59, figure().scopes().getFirst().freeBytes() / TestDrives.GIB);
+  }
+
+  @Test
   void withANodeDownOnlyAFurtherDriveMayStop() {
     cluster.node("c").down = true;
     assertNull(figure().now());
