@@ -103,7 +103,7 @@ record ManualSteps(ConsoleBrowser browser, Path site) {
       page.navigate(start + "concepts.html");
       var box = page.getByRole(AriaRole.TEXTBOX, new Page.GetByRoleOptions().setName("Search"));
       var results = page.locator(".md-search-result__link");
-      for (var name : List.of("--cluster-id-file", "kms:ReEncryptFrom", "x-amz-request-id")) {
+      for (var name : List.of("--cluster-id-file", "kms:ReEncryptFrom", "is older than the rest")) {
         box.fill(name);
         box.press("End");
         var best = URI.create(results.first().getAttribute("href"));
