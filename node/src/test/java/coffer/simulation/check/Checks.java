@@ -9,6 +9,7 @@ import coffer.node.cluster.status.Tolerance;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.placement.Scope;
 import coffer.node.storage.disk.LocalBlobs;
+import coffer.node.storage.drive.Drives;
 import coffer.simulation.client.Clients;
 import coffer.simulation.cluster.SimulatedCluster;
 import coffer.simulation.cluster.SimulatedNode;
@@ -182,7 +183,19 @@ public record Checks(SimulatedCluster cluster, Clients clients, Coverage coverag
             .filter(
                 piece ->
                     blobs.containsKey(piece.id().blobId())
-                        || LocalBlobs.millisOf(piece.id().blobId()) <= now);
+                        || (LocalBlobs.millisOf(piece.id().blobId()) <= now
+                            && !isUnfinished(piece)));
     return new Inventory(pieces.toList()).differences(wanted);
+  }
+
+  /**
+   * Whether the piece's node still waits for the rest of a sibling. Its writer may be gone, but the
+   * sweep takes the blob only once the node has given up, which can take most of an hour.
+   */
+  private boolean isUnfinished(Inventory.Piece piece) {
+    return cluster.nodes().stream()
+        .filter(node -> node.toString().equals(piece.node()))
+        .anyMatch(
+            node -> node.ask(process -> process.get(Drives.class).isOpen(piece.id().blobId())));
   }
 }
