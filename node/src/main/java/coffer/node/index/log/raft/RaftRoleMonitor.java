@@ -103,6 +103,7 @@ final class RaftRoleMonitor implements AutoCloseable {
       // The rows of a single voter can still be read.
       if (isPresent(log.group()) && !log.loneVoter()) {
         LOG.warn("closing the replica of {}: its log has failed", log.group());
+        CacheEviction.stop(server, log.group());
         remove(log);
       }
       return;

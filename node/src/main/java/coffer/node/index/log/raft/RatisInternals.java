@@ -18,7 +18,15 @@ final class RatisInternals {
 
   static Field field(String type, String name) {
     try {
-      var field = Class.forName(PACKAGE + type).getDeclaredField(name);
+      return field(Class.forName(PACKAGE + type), name);
+    } catch (ClassNotFoundException e) {
+      throw unsupported(e);
+    }
+  }
+
+  static Field field(Class<?> type, String name) {
+    try {
+      var field = type.getDeclaredField(name);
       field.setAccessible(true);
       return field;
     } catch (ReflectiveOperationException e) {

@@ -91,6 +91,16 @@ final class RatisStateMachine extends BaseStateMachine {
     getLifeCycle().startAndTransition(() -> {});
   }
 
+  /** Ratis calls this before it closes the log, at a stop and after a failure. */
+  @Override
+  public void close() throws IOException {
+    var raftServer = server;
+    var groupId = group;
+    if (raftServer != null && groupId != null) {
+      CacheEviction.stop(raftServer, groupId);
+    }
+  }
+
   RatisLog log() {
     return log;
   }
