@@ -30,9 +30,10 @@ final class ClosingLogTest {
     var lock = (ReentrantReadWriteLock) field.get(log);
 
     // The lock is fair, so the stop gets it first, and the eviction has to wait for the stop.
+    var stop = Thread.ofPlatform().daemon().unstarted(member::stop);
     lock.readLock().lock();
-    var stop = Thread.ofPlatform().daemon().start(member::stop);
     try {
+      stop.start();
       TestCluster.await("the stop to wait for the lock", lock::hasQueuedThreads);
       eviction.signal();
       Thread.sleep(200);
