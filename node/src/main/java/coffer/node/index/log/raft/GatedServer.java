@@ -67,6 +67,11 @@ final class GatedServer {
               || (message instanceof InstallSnapshotRequestProto snapshot && !admits(snapshot))) {
             throw new IOException("the leader may have another history than this replica");
           }
+          if (message instanceof InstallSnapshotRequestProto snapshot) {
+            var id = RaftGroupId.valueOf(snapshot.getServerRequest().getRaftGroupId().getId());
+            return server.installSnapshot(
+                LateNotification.withoutOldMembers(snapshot, server.getDivision(id)));
+          }
           try {
             return message instanceof AppendEntriesRequestProto entries
                 ? append(server, entries)
