@@ -93,7 +93,10 @@ final class EditedRowsIT {
       rows.swap(rows.key(StoredRows.UPLOAD, "upload-1"), rows.key(StoredRows.UPLOAD, "upload-2"));
       var newer = rows.key(StoredRows.VERSION, "versions");
       var older = newer.clone();
-      older[older.length - 1]++;
+      // Versions of one millisecond are neighbours, and the copy must not replace one.
+      while (rows.value(older) != null) {
+        older[older.length - 1]++;
+      }
       rows.put(older, rows.value(newer));
     }
     server.startAgain();

@@ -66,6 +66,9 @@ public final class FakeCluster implements AutoCloseable {
   /** Runs at the start of each read barrier. */
   public volatile Runnable beforeBarrier = () -> {};
 
+  /** The time on all nodes. */
+  public volatile InstantSource clock = InstantSource.system();
+
   private int leader = -1;
   private long term;
   private long index;
@@ -129,7 +132,7 @@ public final class FakeCluster implements AutoCloseable {
               "fake",
               rows,
               this,
-              InstantSource.system(),
+              () -> clock.instant(),
               Optional::empty,
               () -> true,
               false,

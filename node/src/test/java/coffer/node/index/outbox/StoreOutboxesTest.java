@@ -85,6 +85,11 @@ final class StoreOutboxesTest {
   private int writes;
   private long nanos;
 
+  /** The groups' events are merged by their time, so each write moves the clock itself. */
+  private volatile Instant now = Instant.now();
+
+  private Duration step = Duration.ofMillis(1);
+
   @BeforeAll
   static void startSystem() {
     system = ActorSystem.create(Behaviors.empty(), "store-outboxes-test");
@@ -100,6 +105,8 @@ final class StoreOutboxesTest {
   void start(@TempDir Path folder) {
     region = new FakeCluster(system, folder.resolve(REGION), 1);
     objects = new FakeCluster(system, folder.resolve(OBJECTS), 1);
+    region.clock = () -> now;
+    objects.clock = () -> now;
     region.lead(0);
     objects.lead(0);
     objects.nodes.getFirst().group.takeTargetsFrom(copy);
@@ -176,6 +183,7 @@ final class StoreOutboxesTest {
   }
 
   private void put(Bucket bucket, String key) {
+    now = now.plus(step);
     var extent = Samples.extent(1, ++writes, 3, Samples.inline("abc"));
     call(
         bucket.equals(NEW) ? OBJECTS : REGION,
@@ -228,6 +236,19 @@ final class StoreOutboxesTest {
     assertEquals(List.of("c", "d"), read(new OutboxCursor(), 10));
     done(outboxes.purge(QUEUE));
     assertEquals(List.of(0L, 0L, 0L), counts());
+  }
+
+  @Test
+  void aCursorMissesNoEventOfOneMillisecond() {
+    queue(Bound.USUAL, "");
+    step = Duration.ZERO;
+    put(OLD, "a");
+    put(NEW, "b");
+    put(OLD, "c");
+    put(NEW, "d");
+    var cursor = new OutboxCursor();
+    assertEquals(List.of("a", "c", "b"), read(cursor, 3));
+    assertEquals(List.of("d"), read(cursor, 3));
   }
 
   @Test

@@ -51,6 +51,7 @@ abstract class DrivesFixture {
   private static final Duration NEVER = Duration.ofSeconds(60);
 
   private static final Duration LOOK = Duration.ofMillis(20);
+  private static final Duration AHEAD = Duration.ofMillis(5);
   private static final SecureRandom RANDOM = new SecureRandom();
 
   @TempDir Path root;
@@ -119,7 +120,10 @@ abstract class DrivesFixture {
 
   Drives open(DriveSetup setup, boolean deferred) {
     if (opened != null) {
+      // The times in the IDs of the blobs so far must be before the new start.
+      long newest = System.currentTimeMillis() + AHEAD.toMillis();
       opened.close();
+      await(() -> System.currentTimeMillis() >= newest);
     }
     set = new DriveSet(setup, timeouts, hardware);
     opened = Drives.open(set, deferred, () -> {});
@@ -166,7 +170,7 @@ abstract class DrivesFixture {
 
   static String newBlob(BlobId.Lane lane) {
     // A moment ahead, as if it were made well after the start.
-    var clock = Clock.offset(Clock.systemUTC(), Duration.ofMillis(5));
+    var clock = Clock.offset(Clock.systemUTC(), AHEAD);
     return BlobId.create(lane, clock, RANDOM).hex();
   }
 
