@@ -128,10 +128,13 @@ public final class ChunkCalls {
    * backlog that the others lack.
    */
   public boolean usable(Member member) {
+    return answersInTime(member) && !isSwamped(peer(member));
+  }
+
+  /** Whether the node is reachable, and no call to it has just timed out. */
+  boolean answersInTime(Member member) {
     var peer = peer(member);
-    return calls.reachable(member)
-        && !(peer.slow && nanoTime.getAsLong() - peer.slowUntil < 0)
-        && !isSwamped(peer);
+    return calls.reachable(member) && !(peer.slow && nanoTime.getAsLong() - peer.slowUntil < 0);
   }
 
   /** When all nodes have a backlog, to leave one out would only add the work of repair. */

@@ -43,7 +43,7 @@ public record Replication(PieceWriters writers, Stragglers stragglers, MinRedund
         };
     // A full drive counts, so that it refuses its copy.
     int drives = writers.local().drives() + writers.local().fullDrives().size();
-    var now = plan.sparing(minimum.spare()).limited(writers.self(), drives).among(writers::usable);
+    var now = plan.sparing(minimum.spare()).limited(writers.self(), drives).among(this::takesCopy);
     if (now.targets().size() <= minimum.spare()) {
       throw minimum.unmet();
     }
@@ -54,5 +54,14 @@ public record Replication(PieceWriters writers, Stragglers stragglers, MinRedund
       new SilentNodeWatch(blob, writers::reachable, stragglers.timer()).pollLater();
     }
     return blob;
+  }
+
+  /**
+   * A backlog is no reason to leave out a node that is working it off. Uploads wait for such a
+   * node, so the backlog cannot grow beyond the memory that they were admitted with.
+   */
+  private boolean takesCopy(Member node) {
+    return writers.usable(node)
+        || (stragglers.isAwaited(node) && writers.calls().answersInTime(node));
   }
 }

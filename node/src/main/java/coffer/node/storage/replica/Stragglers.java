@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 
 /**
  * The patience with pieces that fall behind the quorum. On a busy cluster each does now and then,
@@ -37,6 +38,12 @@ public final class Stragglers {
   /** A call is slow if it takes so many times as long as the others. */
   private static final int SLOW_FACTOR = 8;
 
+  /** A blob may wait for a node so many times as long as the longest calls to the others. */
+  private static final int TAIL_FACTOR = 4;
+
+  /** The others' longest calls raise the limits to this at most, which is half a call's timeout. */
+  private static final Duration TAIL_MAX = Duration.ofSeconds(5);
+
   /** A timer, as {@link coffer.kms.stage.Timeouts#unless}. */
   @FunctionalInterface
   public interface Timer {
@@ -56,10 +63,27 @@ public final class Stragglers {
     private final Deque<Long> lateAt = new ArrayDeque<>();
     private volatile long answeredAt;
     private volatile long patientFrom;
+    private long longest;
+    private long longestAt;
 
     Pace(long now) {
       answeredAt = now;
       patientFrom = now;
+    }
+
+    synchronized void answered(long nanos, long now) {
+      calls.add(nanos);
+      answeredAt = now;
+      if (nanos >= longestNanos(now)) {
+        longest = nanos;
+        longestAt = now;
+      }
+    }
+
+    /** The time of its longest call lately. It fades to zero within {@link #IMPATIENCE}. */
+    synchronized long longestNanos(long now) {
+      return (long)
+          (longest * Math.clamp(1 - (double) (now - longestAt) / IMPATIENCE.toNanos(), 0, 1));
     }
 
     void exhaust(long now) {
@@ -71,6 +95,10 @@ public final class Stragglers {
       if (lateAt.size() == LATE_MAX && now - lateAt.remove() < IMPATIENCE.toNanos()) {
         exhaust(now);
       }
+    }
+
+    boolean isPatient(long now) {
+      return now - patientFrom >= 0;
     }
 
     boolean isKnown(long now) {
@@ -109,6 +137,46 @@ public final class Stragglers {
     return SLOW_FACTOR * all.medianNanos();
   }
 
+  /**
+   * As {@link #slowNanos()}, for one node. Busy processors hold up some calls to every node for far
+   * longer than the median. So a multiple of the other nodes' longest calls is not slow either.
+   */
+  private long slowNanos(Pace pace, int multiple) {
+    long now = nanoTime.getAsLong();
+    var others = ofOthers(pace, now, other -> other.longestNanos(now));
+    long tail = others.length == 0 ? 0 : multiple * others[others.length / 2];
+    return Math.max(slowNanos(), Math.min(tail, TAIL_MAX.toNanos()));
+  }
+
+  /**
+   * Runs a task at a limit, unless the end comes first or the load has raised the limit by then.
+   *
+   * @param passed the part of the limit that is over, in nanoseconds
+   */
+  private void unless(
+      CompletableFuture<Void> end, long passed, long limit, LongSupplier latest, Runnable task) {
+    timer.unless(
+        end,
+        limit - passed,
+        () -> {
+          long raised = latest.getAsLong();
+          if (raised > limit) {
+            unless(end, limit, raised, latest, task);
+          } else {
+            task.run();
+          }
+        });
+  }
+
+  /** A figure of each other node that has answered lately, in ascending order. */
+  private long[] ofOthers(Pace pace, long now, ToLongFunction<Pace> figure) {
+    return paces.values().stream()
+        .filter(other -> !other.equals(pace) && other.isKnown(now))
+        .mapToLong(figure)
+        .sorted()
+        .toArray();
+  }
+
   /** Whether most writes to the node are slow, while those to most of the others are not. */
   public boolean isSlow(Member node) {
     long now = nanoTime.getAsLong();
@@ -117,14 +185,19 @@ public final class Stragglers {
     if (usual < PATIENCE.toNanos()) {
       return false;
     }
-    var others =
-        paces.values().stream()
-            .filter(other -> !other.equals(pace) && other.isKnown(now))
-            .mapToLong(other -> other.calls.medianNanos())
-            .sorted()
-            .toArray();
+    var others = ofOthers(pace, now, other -> other.calls.medianNanos());
     // One other node would be this one, which is always faster.
     return others.length > 1 && usual > SLOW_FACTOR * others[others.length / 2];
+  }
+
+  /** Whether blobs still wait for the node, and it has just answered one of them. */
+  boolean isAwaited(Member node) {
+    long now = nanoTime.getAsLong();
+    var pace = paces.get(node.nodeId());
+    return pace != null
+        && pace.isKnown(now)
+        && pace.isPatient(now)
+        && now - pace.answeredAt < WAIT_MAX.toNanos();
   }
 
   /** Starts the account of a piece that is being written to this node. */
@@ -158,8 +231,7 @@ public final class Stragglers {
     public void answered() {
       long now = nanoTime.getAsLong();
       all.add(now - calledAt);
-      pace.calls.add(now - calledAt);
-      pace.answeredAt = now;
+      pace.answered(now - calledAt, now);
       calledAt = now;
       watch.complete(null);
       end();
@@ -177,31 +249,45 @@ public final class Stragglers {
         return true;
       }
       long now = nanoTime.getAsLong();
-      long slow = slowNanos();
-      boolean patient = now - pace.patientFrom >= 0;
+      boolean patient = pace.isPatient(now);
       if ((last || !patient) && watch.isDone()) {
         watch = new CompletableFuture<>();
-        long doubling = Math.max(Math.max(LATE_MIN.toNanos(), slow), now - begun - waitedNanos);
-        timer.unless(watch, doubling, () -> pace.late(nanoTime.getAsLong()));
+        long doubling = Math.max(LATE_MIN.toNanos(), now - begun - waitedNanos);
+        LongSupplier late = () -> Math.max(doubling, slowNanos(pace, 1));
+        unless(watch, 0, late.getAsLong(), late, () -> pace.late(nanoTime.getAsLong()));
       }
       if (!patient) {
         return false;
       }
-      long left = Math.max(PATIENCE.toNanos(), slow) + (now - begun) / 2 - waitedNanos;
-      if (left <= 0) {
+      long earned = (now - begun) / 2 - waitedNanos;
+      long limit = waitNanos(earned);
+      if (limit <= 0) {
         pace.exhaust(now);
         return false;
       }
       wait = new CompletableFuture<>();
       waitBegun = now;
-      timer.unless(
+      unless(
           wait,
-          Math.min(left, Math.max(WAIT_MAX.toNanos(), slow)),
+          0,
+          limit,
+          () -> waitNanos(earned),
           () -> {
             pace.exhaust(nanoTime.getAsLong());
             tooLate.run();
           });
       return true;
+    }
+
+    /**
+     * The limit of a wait under the present load. Any thread may ask.
+     *
+     * @param earned half of the blob's time so far, less its earlier waits
+     */
+    private long waitNanos(long earned) {
+      long slow = slowNanos(pace, TAIL_FACTOR);
+      return Math.min(
+          Math.max(PATIENCE.toNanos(), slow) + earned, Math.max(WAIT_MAX.toNanos(), slow));
     }
 
     /** Ends the wait, if there is one. */

@@ -120,6 +120,23 @@ final class BusyWritesTest {
   @CsvSource({"true, 3", "false, 2"})
   void nodeWithABacklogIsLeftOutOnlyIfTheOtherHasNone(boolean both, int copies) {
     cluster.node(1).hangs = _ -> both;
+    assertEquals(copies, copiesBehindABacklog());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 3", "1, 2"})
+  void nodeWithABacklogGetsItsCopyIfItHasJustAnswered(int secondsAgo, int copies) {
+    for (int blob = 0; blob < 16; blob++) {
+      get(
+          cluster.transfers.upload(
+              gateway.blobs.beginUncoded(REGION, OptionalLong.of(CHUNK)), CHUNK));
+    }
+    cluster.pass(Duration.ofSeconds(secondsAgo));
+    assertEquals(copies, copiesBehindABacklog());
+  }
+
+  /** Returns the copies of a blob that begins when the last node has many unanswered chunks. */
+  private long copiesBehindABacklog() {
     cluster.node(2).hangs = _ -> true;
     var uploads =
         Stream.generate(
@@ -129,7 +146,7 @@ final class BusyWritesTest {
             .toList();
     cluster.node(1).resume();
     cluster.node(2).resume();
-    assertEquals(copies, cluster.copies(get(uploads.getLast())));
+    return cluster.copies(get(uploads.getLast()));
   }
 
   @Test
