@@ -185,9 +185,14 @@ public final class Stragglers {
     if (usual < PATIENCE.toNanos()) {
       return false;
     }
-    var others = ofOthers(pace, now, other -> other.calls.medianNanos());
+    // One pause of a busy node can hold up most of its latest calls, and the others pause too.
+    var others =
+        ofOthers(
+            pace,
+            now,
+            other -> Math.max(SLOW_FACTOR * other.calls.medianNanos(), other.longestNanos(now)));
     // One other node would be this one, which is always faster.
-    return others.length > 1 && usual > SLOW_FACTOR * others[others.length / 2];
+    return others.length > 1 && usual > others[others.length / 2];
   }
 
   /** Whether blobs still wait for the node, and it has just answered one of them. */

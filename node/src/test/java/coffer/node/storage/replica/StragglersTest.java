@@ -96,6 +96,8 @@ final class StragglersTest {
     write("c", RecentTimes.KEPT, 1000);
     assertFalse(stragglers.isSlow(node("b")), "c is busy too");
     write("c", RecentTimes.KEPT, 10);
+    assertFalse(stragglers.isSlow(node("b")), "a call to c has just taken as long");
+    now += Duration.ofSeconds(1).toNanos();
     assertTrue(stragglers.isSlow(node("b")));
     now += Stragglers.IMPATIENCE.toNanos();
     assertFalse(stragglers.isSlow(node("b")));
