@@ -16,6 +16,12 @@ import java.util.function.IntFunction;
 
 /** Many connections, each with one request in flight. A crowd is used once. */
 final class Crowd {
+  /**
+   * Linux would give each waiting upload 4 MiB. Hundreds of them use up the TCP memory that the
+   * servers on this machine share, and the kernel then drops the packets between the nodes too.
+   */
+  private static final int SEND_BUFFER_BYTES = 512 << 10;
+
   /** As many as {@code aws s3 cp} opens. They share their quota of retries. */
   private static final int CONNECTIONS_PER_SDK_CLIENT = 10;
 
@@ -57,6 +63,7 @@ final class Crowd {
 
   private void repeat(Client client, Tally tally) {
     try (client) {
+      client.limitSendBuffer(SEND_BUFFER_BYTES);
       int failures = 0;
       while (over.getCount() > 0) {
         try {

@@ -59,6 +59,11 @@ public final class Client implements AutoCloseable {
     connection.throttle(throttle);
   }
 
+  /** Fixes the socket's send buffer from the next request on. Linux doubles the size. */
+  public void limitSendBuffer(int bytes) {
+    connection.limitSendBuffer(bytes);
+  }
+
   /** Opens the connection, and a session for a directory bucket, in advance. */
   public void connect() throws IOException {
     if (directory) {

@@ -20,6 +20,9 @@ final class Connection implements AutoCloseable {
   private @Nullable Open open;
   private @Nullable Throttle throttle;
 
+  /** Zero leaves it to the kernel. */
+  private int sendBufferBytes;
+
   /**
    * The head of a response.
    *
@@ -51,6 +54,12 @@ final class Connection implements AutoCloseable {
     throttle = next;
   }
 
+  /** Closes the connection, and fixes the send buffer of those that follow. */
+  void limitSendBuffer(int bytes) {
+    close();
+    sendBufferBytes = bytes;
+  }
+
   private Transport transport() throws IOException {
     var slow = throttle;
     var socket = endpoint.tls() ? new Socket() : SocketChannel.open().socket();
@@ -59,6 +68,8 @@ final class Connection implements AutoCloseable {
         // Linux would otherwise grow the buffers to megabytes, which hide a client's pace.
         socket.setReceiveBufferSize(ThrottledTransport.BUFFER_BYTES);
         socket.setSendBufferSize(ThrottledTransport.BUFFER_BYTES);
+      } else if (sendBufferBytes > 0) {
+        socket.setSendBufferSize(sendBufferBytes);
       }
       socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()));
       Transport wire =
