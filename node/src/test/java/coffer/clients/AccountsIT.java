@@ -39,7 +39,7 @@ final class AccountsIT {
               made.path("accessKeyId").asText(), made.path("secretAccessKey").asText());
       try (var s3 = s3(server, key)) {
         fill(s3);
-        new PythonScript("test_accounts.py").run(server, server.endpoint(), 1);
+        new PythonScript("test_accounts.py").run(server, server.endpoint());
         awaitExpiry(s3);
       }
       account(server, "limit", "acme", "--requests", "1000", "--bytes", "20MiB/s");

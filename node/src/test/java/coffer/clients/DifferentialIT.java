@@ -26,7 +26,7 @@ final class DifferentialIT {
                 SEEDS,
                 "MINIO_PORTS",
                 FreePorts.one() + " " + FreePorts.one());
-        var output = new PythonScript(script, variables, List.of()).run(first, first.endpoint(), 5);
+        var output = new PythonScript(script, variables, List.of()).run(first, first.endpoint());
         assertTrue(output.matches("(?s).*Ran [1-9].*"), output);
         System.out.print(output);
       }

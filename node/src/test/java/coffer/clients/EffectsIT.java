@@ -30,7 +30,7 @@ final class EffectsIT {
   private void run(String... classes) throws Exception {
     var script = new PythonScript("test_effects.py", Map.of(), List.of(classes));
     try (var server = StartedServer.embeddedWithGuest(folder)) {
-      var output = script.run(server, server.endpoint(), 3);
+      var output = script.run(server, server.endpoint());
       assertTrue(output.contains("Ran "), output);
     }
   }

@@ -27,10 +27,10 @@ final class IamIT {
   @Test
   void boto3ManagesUsersAndRoles() throws Exception {
     try (var server = StartedServer.embedded()) {
-      var output = new PythonScript("test_iam.py").run(server, server.endpoint(), 1);
+      var output = new PythonScript("test_iam.py").run(server, server.endpoint());
       assertTrue(output.contains("Ran "), output);
       new PythonScript("bound_principals.py", Map.of(), List.of("reuse", "fill", "judge"))
-          .run(server, server.endpoint(), 1);
+          .run(server, server.endpoint());
       var audit = Files.readString(server.data().resolve("audit.log"));
       assertTrue(audit.contains("\"eventSource\":\"iam.amazonaws.com\""));
       assertTrue(audit.contains("\"eventName\":\"AssumeRoleWithWebIdentity\""));

@@ -18,7 +18,7 @@ final class JobsIT {
   @Test
   void jobsWorkThroughUnmodifiedClients(@TempDir Path folder) throws Exception {
     try (var server = StartedServer.embeddedWithGuest(folder)) {
-      var output = new PythonScript("test_jobs.py").run(server, server.endpoint(), 5);
+      var output = new PythonScript("test_jobs.py").run(server, server.endpoint());
       assertTrue(output.contains("Ran "), output);
       operatorCancelsASuspendedJob("--data=" + server.data());
     }
@@ -60,7 +60,6 @@ final class JobsIT {
   }
 
   static void interrupted(String phase, StartedServer server) throws Exception {
-    new PythonScript("interrupted_job.py", Map.of(), List.of(phase))
-        .run(server, server.endpoint(), 3);
+    new PythonScript("interrupted_job.py", Map.of(), List.of(phase)).run(server, server.endpoint());
   }
 }

@@ -20,7 +20,7 @@ final class ModelWalkIT {
               "test_model_walk.py",
               "test_quotas.py",
               "test_replication_rules.py")) {
-        var output = new PythonScript(script).run(server, server.endpoint(), 3);
+        var output = new PythonScript(script).run(server, server.endpoint());
         assertTrue(output.contains("Ran "), output);
       }
     }

@@ -30,7 +30,7 @@ final class PolicyModelIT {
       var other = Map.of("OTHER_ACCESS_KEY_ID", ACCESS_KEY, "OTHER_SECRET_ACCESS_KEY", SECRET);
       var output =
           new PythonScript("policies/compare.py", other, List.of("--seeds", SEEDS))
-              .run(server, server.endpoint(), 5);
+              .run(server, server.endpoint());
       assertTrue(output.contains(", 0 disagreements"), output);
     }
   }

@@ -56,7 +56,7 @@ final class ProxyIT {
               "PLAIN_URL", proxy.http().toString(),
               "NODE_URL", server.endpoint().toString(),
               "NODE_DATA", server.data().toString());
-      new PythonScript("test_proxy.py", environment, List.of()).run(server, proxy.https(), 3);
+      new PythonScript("test_proxy.py", environment, List.of()).run(server, proxy.https());
     }
   }
 }

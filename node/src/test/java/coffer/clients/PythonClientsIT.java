@@ -31,7 +31,7 @@ final class PythonClientsIT {
       for (var script : List.of("test_aws_cli.py", "test_boto3.py")) {
         var output =
             new PythonScript(script, Map.of("PYTHONPATH", wildcard), List.of())
-                .run(server, server.endpoint(host), 5);
+                .run(server, server.endpoint(host));
         assertTrue(output.contains("Ran "), output);
       }
       if (host.equals("127.0.0.1")) {
@@ -40,7 +40,7 @@ final class PythonClientsIT {
                 "test_bucket_answers.py",
                 "test_directory_answers.py",
                 "test_encryption_answers.py")) {
-          var output = new PythonScript(script).run(server, server.endpoint(host), 5);
+          var output = new PythonScript(script).run(server, server.endpoint(host));
           assertTrue(output.contains("Ran "), output);
         }
       }

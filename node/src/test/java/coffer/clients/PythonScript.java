@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * A script of {@code src/test/python} that drives a started server with the AWS CLI or boto3.
@@ -19,6 +22,10 @@ import java.util.concurrent.TimeUnit;
 record PythonScript(String name, Map<String, String> environment, List<String> arguments) {
   static final Path FOLDER =
       Path.of(System.getProperty("coffer.checkout"), "node", "src", "test", "python");
+
+  /** A script that takes longer hangs. */
+  private static final Duration LIMIT =
+      Duration.ofMinutes(Boolean.getBoolean("coffer.long") ? 120 : 15);
 
   PythonScript(String name) {
     this(name, Map.of(), List.of());
@@ -42,7 +49,7 @@ record PythonScript(String name, Map<String, String> environment, List<String> a
   }
 
   /** Runs it; returns what it prints. Fails unless it succeeds in time. */
-  String run(StartedServer server, URI endpoint, int minutes) throws Exception {
+  String run(StartedServer server, URI endpoint) throws Exception {
     var words = new ArrayList<>(List.of("python3", FOLDER.resolve(name).toString()));
     words.addAll(arguments);
     var builder = new ProcessBuilder(words).redirectErrorStream(true);
@@ -54,9 +61,23 @@ record PythonScript(String name, Map<String, String> environment, List<String> a
     }
     variables.putAll(environment);
     var process = builder.start();
-    var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertTrue(process.waitFor(minutes, TimeUnit.MINUTES), "timed out:\n" + output);
+    var output = outputOf(process, LIMIT);
     assertEquals(0, process.exitValue(), output + "\nserver:\n" + server.log());
+    return output;
+  }
+
+  /** Reads a process's output to its end. At the limit, kills it and its children, and fails. */
+  static String outputOf(Process process, Duration limit) throws Exception {
+    var reading = new FutureTask<>(process.getInputStream()::readAllBytes);
+    Thread.ofPlatform().daemon().start(reading);
+    boolean ended = process.waitFor(limit);
+    if (!ended) {
+      // Killing it through its handle leaves the stream open for the rest of the output.
+      var all = Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
+      all.forEach(ProcessHandle::destroyForcibly);
+    }
+    var output = new String(reading.get(1, TimeUnit.MINUTES), StandardCharsets.UTF_8);
+    assertTrue(ended, "timed out:\n" + output);
     return output;
   }
 }

@@ -59,7 +59,7 @@ final class QueuesIT {
 
   @Test
   void consumersGetTheEventsOfTheirBuckets() throws Exception {
-    var output = new PythonScript("test_queues.py").run(server, server.endpoint(), 3);
+    var output = new PythonScript("test_queues.py").run(server, server.endpoint());
     assertTrue(output.contains("Ran 11 tests"), output);
   }
 

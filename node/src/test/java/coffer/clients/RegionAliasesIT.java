@@ -32,7 +32,7 @@ final class RegionAliasesIT {
         assertArrayEquals(
             content, s3.getObjectAsBytes(b -> b.bucket(bucket).key("k")).asByteArray());
       }
-      var output = new PythonScript("test_region_aliases.py").run(server, server.endpoint(), 2);
+      var output = new PythonScript("test_region_aliases.py").run(server, server.endpoint());
       assertTrue(output.contains("Ran 5 tests"), output);
     }
   }

@@ -73,7 +73,7 @@ final class SavedRelease {
 
   static String script(StartedServer server, String name, String command) throws Exception {
     return new PythonScript(name, Map.of(), List.of(command))
-        .run(server, server.endpoint("127.0.0.1"), 5);
+        .run(server, server.endpoint("127.0.0.1"));
   }
 
   private static String call(RawClient raw, String method, String query) throws Exception {

@@ -11,7 +11,7 @@ final class SecondSiteIT {
   @Test
   void firstSiteIsLostAndRefilled() throws Exception {
     try (var second = StartedServer.embedded()) {
-      var output = new PythonScript("test_second_site.py").run(second, second.endpoint(), 5);
+      var output = new PythonScript("test_second_site.py").run(second, second.endpoint());
       assertTrue(output.contains("Ran 1 test"), output);
     }
   }

@@ -66,7 +66,7 @@ final class StoredData {
       throws Exception {
     var description = RESOURCES.resolve("data-" + release + ".json").toString();
     new PythonScript("stored_data.py", Map.of(), List.of(command, description))
-        .run(server, server.endpoint("127.0.0.1"), 5);
+        .run(server, server.endpoint("127.0.0.1"));
   }
 
   static void run(String... command) throws Exception {

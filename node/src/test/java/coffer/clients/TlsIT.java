@@ -397,6 +397,6 @@ final class TlsIT {
   @Test
   void boto3AcceptsCertificateBundle() throws Exception {
     var bundle = Map.of("AWS_CA_BUNDLE", authority.toString());
-    new PythonScript("test_boto3_tls.py", bundle, List.of()).run(server, server.endpoint(), 2);
+    new PythonScript("test_boto3_tls.py", bundle, List.of()).run(server, server.endpoint());
   }
 }

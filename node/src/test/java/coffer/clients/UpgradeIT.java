@@ -112,7 +112,7 @@ final class UpgradeIT {
   void storedPoliciesAndGrantsMeanTheUsersOfTheUpgrade(@TempDir Path folder) throws Exception {
     try (var server = StartedServer.embeddedIn(StoredData.unpack("principals-3bcc319", folder))) {
       new PythonScript("bound_principals.py", Map.of(), List.of("judge"))
-          .run(server, server.endpoint("127.0.0.1"), 1);
+          .run(server, server.endpoint("127.0.0.1"));
     }
   }
 }
