@@ -62,13 +62,23 @@ public final class CatalogueChange {
 
   /** Writes the batch, unsynced. */
   public void write() throws RocksDBException {
+    write(() -> {});
+  }
+
+  /**
+   * Writes the batch, unsynced, unless it is empty.
+   *
+   * @param alongside runs after that write, in one step with the change of the totals. It must only
+   *     change memory.
+   */
+  public void write(Runnable alongside) throws RocksDBException {
     for (var more : live.entrySet()) {
       var before = rows.usage(more.getKey());
       var after = new TableUsage(before.table(), before.written(), before.live() + more.getValue());
       batch.put(family, CatalogueLayout.tableKey(after.table()), CatalogueLayout.value(after));
     }
     if (batch.count() > 0) {
-      rows.write(batch, sums);
+      rows.write(batch, sums, alongside);
     }
   }
 }

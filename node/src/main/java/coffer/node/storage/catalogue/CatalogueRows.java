@@ -87,8 +87,20 @@ public final class CatalogueRows {
     stage = next;
   }
 
-  public Totals totals() {
-    return tally.totals();
+  /**
+   * The totals with those of entries that are kept elsewhere. Never waits for the disk.
+   *
+   * @param elsewhere loses its entries to this catalogue only in {@link
+   *     CatalogueChange#write(Runnable)}, so that none is counted twice or missed
+   */
+  public Totals totalsWith(Tally elsewhere) {
+    synchronized (tally) {
+      var here = tally.totals();
+      var more = elsewhere.totals();
+      return new Totals(
+          Math.max(0, here.blobs() + more.blobs()),
+          Math.max(0, here.storedBytes() + more.storedBytes()));
+    }
   }
 
   public synchronized List<Digest> digests() {
@@ -187,13 +199,17 @@ public final class CatalogueRows {
   }
 
   /** Writes a batch together with the sums that it changes. */
-  synchronized void write(WriteBatch batch, Map<Integer, Sum> more) throws RocksDBException {
+  synchronized void write(WriteBatch batch, Map<Integer, Sum> more, Runnable alongside)
+      throws RocksDBException {
     for (var sum : more.entrySet()) {
       int partition = sum.getKey();
       batch.put(family, key(SUM, partition), value(tally.of(partition).plus(sum.getValue())));
     }
     rocks.write(unsynced, batch);
-    more.forEach(tally::add);
+    synchronized (tally) {
+      more.forEach(tally::add);
+      alongside.run();
+    }
   }
 
   private byte @Nullable [] get(byte[] key) throws RocksDBException {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +53,17 @@ final class JournaledBlobs {
     var slot = slots.get(blob.id());
     if (slot != null && slot.blob().equals(blob)) {
       put(blob, slot.hidden());
+    }
+  }
+
+  /** Call after the blob's chunks in a journal file have got this row. */
+  void moved(BlobId id, long file, PackedRow row) {
+    var blob = Objects.requireNonNull(get(id));
+    blob.moved(file, row);
+    if (blob.isSettled()) {
+      remove(id);
+    } else {
+      put(blob, row.entry(id));
     }
   }
 

@@ -357,21 +357,12 @@ final class PackedBlobs implements AutoCloseable {
         rows.put(id, blob.rowAfter(number, lost));
       }
     }
-    putMoved(db, rows);
-    rows.forEach(
-        (id, row) -> {
-          var blob = Objects.requireNonNull(journaled.get(id));
-          blob.moved(number, row);
-          if (blob.isSettled()) {
-            journaled.remove(id);
-          } else {
-            journaled.put(blob, row.entry(id));
-          }
-        });
+    putMoved(db, rows, () -> rows.forEach((id, row) -> journaled.moved(id, number, row)));
   }
 
-  private void putMoved(ChunkDatabase db, Map<BlobId, PackedRow> rows) throws RocksDBException {
-    PackedRows.put(db, rows);
+  private void putMoved(ChunkDatabase db, Map<BlobId, PackedRow> rows, Runnable alongside)
+      throws RocksDBException {
+    PackedRows.put(db, rows, alongside);
     lastMove = db.rocks.getLatestSequenceNumber();
   }
 
@@ -421,7 +412,7 @@ final class PackedBlobs implements AutoCloseable {
         rows.put(blob, row.moved(copy.getKey().number(), copy.getValue(), number));
       }
     }
-    putMoved(db, rows);
+    putMoved(db, rows, () -> {});
   }
 
   /** Whether enough was deleted since the last compaction to look for garbage. */

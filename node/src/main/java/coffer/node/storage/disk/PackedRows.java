@@ -63,7 +63,9 @@ final class PackedRows {
     return found;
   }
 
-  static void put(ChunkDatabase db, Map<BlobId, PackedRow> rows) throws RocksDBException {
+  /** Writes rows; {@code alongside} is as in {@link CatalogueChange#write(Runnable)}. */
+  static void put(ChunkDatabase db, Map<BlobId, PackedRow> rows, Runnable alongside)
+      throws RocksDBException {
     try (var batch = new WriteBatch()) {
       var change = db.catalogue().change(batch);
       for (var row : rows.entrySet()) {
@@ -72,7 +74,7 @@ final class PackedRows {
         change.replace(blob, release(db, change, blob), row.getValue().entry(blob));
         use(change, row.getValue(), 1);
       }
-      change.write();
+      change.write(alongside);
     }
   }
 

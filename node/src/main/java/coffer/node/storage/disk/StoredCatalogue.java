@@ -129,11 +129,7 @@ final class StoredCatalogue implements Catalogue {
 
   @Override
   public Totals totals() {
-    var stored = rows.totals();
-    var journaled = store.packed().journaled.tally.totals();
-    return new Totals(
-        Math.max(0, stored.blobs() + journaled.blobs()),
-        Math.max(0, stored.storedBytes() + journaled.storedBytes()));
+    return rows.totalsWith(store.packed().journaled.tally);
   }
 
   @Override

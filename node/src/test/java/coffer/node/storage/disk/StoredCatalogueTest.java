@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.peer.partition.Catalogue.Totals;
 import coffer.node.peer.partition.HeldBlob;
 import coffer.node.runtime.rocksdb.RowFiles;
 import coffer.node.storage.BlobId;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,6 +63,21 @@ final class StoredCatalogueTest {
         blobs.assertIn(store);
         assertUsageAgrees(store);
       }
+    }
+  }
+
+  @Test
+  void totalsCountEachBlobOnceWhileItMovesToATable() {
+    int count = 20 * PackedBlobs.STEP;
+    try (var store = open()) {
+      blobs.writeTiny(store, count);
+    }
+    try (var store = open()) {
+      long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+      do {
+        assertEquals(new Totals(count, count), store.catalogue().totals());
+        assertTrue(System.nanoTime() - deadline < 0, "the journal was not moved");
+      } while (!store.packed().fullFiles().isEmpty());
     }
   }
 
