@@ -181,7 +181,10 @@ public final class Stragglers {
   public boolean isSlow(Member node) {
     long now = nanoTime.getAsLong();
     var pace = paces.get(node.nodeId());
-    long usual = pace == null || !pace.isKnown(now) ? 0 : pace.calls.medianNanos();
+    if (pace == null || !pace.isKnown(now)) {
+      return false;
+    }
+    long usual = pace.calls.medianNanos();
     if (usual < PATIENCE.toNanos()) {
       return false;
     }
