@@ -128,15 +128,19 @@ final class ZoneSystem implements AutoCloseable {
    */
   @Override
   public void close() {
+    boolean terminated;
     try {
       CoordinatedShutdown.get(system)
           .runAll(CoordinatedShutdown.actorSystemTerminateReason())
           .toCompletableFuture()
           .get(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
+      // The last phase has already waited for the termination.
+      terminated = system.whenTerminated().isCompleted();
     } catch (ExecutionException | TimeoutException | InterruptedException failed) {
       LOG.warn("cannot leave the zone's cluster cleanly: {}", Reason.of(failed));
+      terminated = terminates();
     }
-    if (!terminates()) {
+    if (!terminated) {
       abort();
     }
   }

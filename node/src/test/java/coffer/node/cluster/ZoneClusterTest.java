@@ -32,6 +32,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.actor.Props;
+import org.apache.pekko.actor.SystemGuardian;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.cluster.sharding.ShardRegion.CurrentShardRegionState;
@@ -177,6 +180,22 @@ final class ZoneClusterTest {
       await(one.cluster::member);
       assertEquals("n1", find("any", one).region());
       var took = Duration.ofNanos(System.nanoTime() - began);
+      assertTrue(took.compareTo(Duration.ofSeconds(5)) < 0, took.toString());
+    }
+  }
+
+  @Test
+  void closeWaitsOnlyOnceForStreamsThatHang() throws Exception {
+    try (var one = new ZoneNode(authority, "n1")) {
+      var system = (ExtendedActorSystem) Adapter.toClassic(one.system());
+      // The guardian waits for this silent actor just as it waits for Artery's streams.
+      var silent = system.systemActorOf(Props.empty(), "silent");
+      system.systemGuardian().tell(SystemGuardian.RegisterTerminationHook$.MODULE$, silent);
+
+      long began = System.nanoTime();
+      one.cluster.close();
+      var took = Duration.ofNanos(System.nanoTime() - began);
+      assertTrue(system.whenTerminated().isCompleted());
       assertTrue(took.compareTo(Duration.ofSeconds(5)) < 0, took.toString());
     }
   }
