@@ -4,7 +4,7 @@
 
   <groupId>io.coffer</groupId>
   <artifactId>coffer</artifactId>
-  <version>0.5.0-SNAPSHOT</version>
+  <version>0.5.0</version>
   <packaging>pom</packaging>
 
   <name>Coffer</name>
