@@ -4,7 +4,7 @@
 
   <groupId>io.coffer</groupId>
   <artifactId>coffer</artifactId>
-  <version>0.5.0</version>
+  <version>0.6.0-SNAPSHOT</version>
   <packaging>pom</packaging>
 
   <name>Coffer</name>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.coffer</groupId>
     <artifactId>coffer</artifactId>
-    <version>0.5.0</version>
+    <version>0.6.0-SNAPSHOT</version>
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>kms-actor</artifactId>

@@ -7,7 +7,7 @@
   <version>1</version>
 
   <properties>
-    <coffer.version>0.5.0</coffer.version>
+    <coffer.version>0.6.0-SNAPSHOT</coffer.version>
     <junit.version>5.10.5</junit.version>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
