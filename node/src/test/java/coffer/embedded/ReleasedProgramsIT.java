@@ -15,6 +15,7 @@ final class ReleasedProgramsIT {
     ProgramFor020.run(Path.of(folder[0], "0.2.0"));
     ProgramFor030.run(Path.of(folder[0], "0.3.0"));
     ProgramFor040.run(Path.of(folder[0], "0.4.0"));
+    ProgramFor050.run(Path.of(folder[0], "0.5.0"));
   }
 
   @Test

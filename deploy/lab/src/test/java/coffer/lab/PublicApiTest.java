@@ -24,15 +24,19 @@ final class PublicApiTest {
     "lab-0.2.0.txt, .",
     "lab-0.3.0.txt, .",
     "lab-0.4.0.txt, .",
+    "lab-0.5.0.txt, .",
     "kms-actor-0.2.0.txt, ../../kms-actor",
     "kms-actor-0.3.0.txt, ../../kms-actor",
     "kms-actor-0.4.0.txt, ../../kms-actor",
+    "kms-actor-0.5.0.txt, ../../kms-actor",
     "node-0.2.0.txt, ../../node",
     "node-0.3.0.txt, ../../node",
     "node-0.4.0.txt, ../../node",
+    "node-0.5.0.txt, ../../node",
     "http-api-0.2.0.txt, ../../http-api",
     "http-api-0.3.0.txt, ../../http-api",
-    "http-api-0.4.0.txt, ../../http-api"
+    "http-api-0.4.0.txt, ../../http-api",
+    "http-api-0.5.0.txt, ../../http-api"
   })
   void releasedApiIsKept(String record, Path module) throws IOException {
     var released = PublicApi.parse(Files.readString(Path.of("src/test/resources/api", record)));
