@@ -118,7 +118,10 @@ public record Checks(SimulatedCluster cluster, Clients clients, Coverage coverag
         return List.of();
       }
       var blobs = blobs(asked);
-      var inventory = Inventory.of(cluster.nodes().stream().filter(SimulatedNode::serves).toList());
+      // A frozen node serves no piece. Its answer would come when the drives have changed.
+      var inventory =
+          Inventory.of(
+              cluster.nodes().stream().filter(node -> node.serves() && !node.isFrozen()).toList());
       coverage.reached("check: a reported fault tolerance was compared with the drives");
       return inventory.contradictions(claimed, blobs);
     } catch (CompletionException unanswered) {

@@ -182,6 +182,10 @@ public final class SimulatedNode {
     return !id.isEmpty() && port().isPresent();
   }
 
+  public boolean isFrozen() {
+    return host.process().filter(SimulatedProcess::isPaused).isPresent();
+  }
+
   /**
    * Why its last start has failed, or why it has ended itself; empty after a start that succeeds.
    */

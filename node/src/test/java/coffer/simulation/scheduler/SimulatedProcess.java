@@ -77,6 +77,10 @@ public final class SimulatedProcess {
     pauses++;
   }
 
+  public boolean isPaused() {
+    return pauses > 0;
+  }
+
   public void resume() {
     pauses--;
     suspended.forEach(scheduler::submit);
