@@ -374,6 +374,7 @@ final class ClientServices {
             base.index(),
             base.disk(),
             repair.copies(),
+            base.blobs().shortWrites(),
             repair::healing,
             base.layouts()::status,
             quarantine,

@@ -135,6 +135,7 @@ final class ClusterServices implements AutoCloseable {
                 index,
                 disk,
                 healing.copies(),
+                blobs.store().shortWrites(),
                 () -> Optional.of(healing),
                 layouts::status,
                 quarantine(),

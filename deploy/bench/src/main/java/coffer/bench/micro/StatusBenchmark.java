@@ -125,6 +125,7 @@ public class StatusBenchmark {
             CertificateState.SOUND,
             placements,
             0,
+            List.of(),
             false);
     var drives = IntStream.range(0, DRIVES).mapToObj(StatusBenchmark::drive).toList();
     int inZone = new Scope.Zone(node.zone()).among(map.members()).size();

@@ -32,6 +32,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -212,7 +213,16 @@ final class LocalHealth implements AutoCloseable {
             .distinct()
             .collect(Collectors.toMap(Scope::id, scope -> Census.Basis.placement(map, scope))),
         drivesAbsent,
+        shortScopes(),
         settings.clients().strictness() == Strictness.STRICT);
+  }
+
+  private List<String> shortScopes() {
+    var scopes = new HashSet<>(parts.shortWrites().scopes());
+    if (parts.healing().get().filter(Healing::areChecksOverdue).isPresent()) {
+      groups.forEach(rows -> scopes.add(rows.scope()));
+    }
+    return scopes.stream().map(Scope::id).sorted().toList();
   }
 
   @Override

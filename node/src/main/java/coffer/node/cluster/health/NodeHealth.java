@@ -30,6 +30,7 @@ import coffer.node.peer.level.FeatureLevel;
 import coffer.node.runtime.clock.NodeClock;
 import coffer.node.runtime.pace.Pacing;
 import coffer.node.storage.SuspectChunks;
+import coffer.node.storage.coded.ShortWrites;
 import coffer.node.storage.drive.DriveStatus;
 import coffer.node.storage.drive.Drives;
 import coffer.node.storage.quarantine.Quarantine;
@@ -88,6 +89,7 @@ public final class NodeHealth implements AutoCloseable {
       IndexNode index,
       Drives disk,
       LocalCopies copies,
+      ShortWrites shortWrites,
       Supplier<Optional<Healing>> healing,
       Supplier<LayoutStatus> layouts,
       Quarantine quarantine,
@@ -184,7 +186,8 @@ public final class NodeHealth implements AutoCloseable {
   public CompletionStage<ClusterStatus> status() {
     parts.disk().probeIdleDrives();
     // An overloaded node is late enough with its answer.
-    return survey.ask(!local.isOverloaded()).thenApply(this::judge);
+    boolean waits = !local.isOverloaded();
+    return parts.shortWrites().settled().thenCompose(_ -> survey.ask(waits)).thenApply(this::judge);
   }
 
   /** By the last answers of the nodes, which are seconds old; empty until all have been asked. */

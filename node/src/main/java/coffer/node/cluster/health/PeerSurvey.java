@@ -197,7 +197,10 @@ final class PeerSurvey implements Survey {
       return own.answerRoutinely(call.path(), this::isCurrent);
     }
     parts.disk().probeIdleDrives();
-    return probes.refresh().thenCompose(_ -> own.handle(call));
+    return probes
+        .refresh()
+        .thenAcceptBoth(parts.shortWrites().settled(), (_, _) -> {})
+        .thenCompose(_ -> own.handle(call));
   }
 
   /** Whether a report has all that failure detection and revoked keys must not wait for. */

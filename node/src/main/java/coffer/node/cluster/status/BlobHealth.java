@@ -106,12 +106,29 @@ final class BlobHealth {
 
     // Writes that a node has missed since the count had a quorum, which survives one loss.
     boolean missed =
-        scope.among(reports.members()).stream().anyMatch(node -> missingOn(node) > counted(node));
+        scope.among(reports.members()).stream().anyMatch(node -> missingOn(node) > counted(node))
+            || mayHaveShortWrites(scope);
     var margin = Optional.of(missed ? Margin.atMost(1) : Margin.UNLIMITED);
     for (var census : censusesIn(scope).filter(counted -> counted.incomplete() > 0).toList()) {
       margin = margin.flatMap(sofar -> Optional.ofNullable(census.margin()).map(sofar::and));
     }
     return margin;
+  }
+
+  /**
+   * Whether a new blob may lack a piece that its node has not missed yet. The writer, which can be
+   * in any zone, reports that for a while. A node that is behind on the rows finds out late.
+   */
+  private boolean mayHaveShortWrites(Scope scope) {
+    return !reports.recency().late().isEmpty()
+        || !reports.finding(found -> found.shortScopes().contains(scope.id())).isEmpty()
+        || reports.directory().in(scope).stream()
+            .anyMatch(
+                group ->
+                    !scope
+                        .among(
+                            reports.finding(found -> !found.progress().keepsUpWith(group.name())))
+                        .isEmpty());
   }
 
   long unreadable(Scope scope) {

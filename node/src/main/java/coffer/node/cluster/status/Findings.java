@@ -24,6 +24,8 @@ import java.util.Map;
  * @param placements by the id of each of its scopes, what it places blobs by; see {@link
  *     Census.Basis#placement()}
  * @param drivesAbsent number of its drives that may have pieces, and cannot be read
+ * @param shortScopes ids of the scopes in which new blobs may lack pieces that nobody has counted
+ *     yet; absent from earlier versions
  * @param strict the setting; absent from earlier versions
  */
 public record Findings(
@@ -42,6 +44,7 @@ public record Findings(
     CertificateState certificate,
     Map<String, String> placements,
     int drivesAbsent,
+    List<String> shortScopes,
     boolean strict) {
   public Findings {
     progress = progress == null ? Progress.UNREPORTED : progress;
@@ -49,5 +52,6 @@ public record Findings(
     censuses = List.copyOf(censuses);
     certificate = certificate == null ? CertificateState.SOUND : certificate;
     placements = placements == null ? Map.of() : Map.copyOf(placements);
+    shortScopes = shortScopes == null ? List.of() : List.copyOf(shortScopes);
   }
 }

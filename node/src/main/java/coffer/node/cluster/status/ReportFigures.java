@@ -86,6 +86,7 @@ final class ReportFigures {
         found.certificate(),
         found.placements(),
         found.drivesAbsent(),
+        found.shortScopes(),
         found.strict());
   }
 

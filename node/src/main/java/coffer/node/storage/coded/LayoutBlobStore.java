@@ -56,6 +56,7 @@ public final class LayoutBlobStore implements BlobStore {
   private final CodedWrites writes;
   private final PieceReader.Parts reads;
   private final GarbageQueues garbage;
+  private final ShortWrites shortWrites;
   private volatile Optional<Consumer<PlacedBlob>> placements = Optional.empty();
   private volatile Optional<Discards> discards = Optional.empty();
 
@@ -90,6 +91,7 @@ public final class LayoutBlobStore implements BlobStore {
     disk = new StandaloneBlobStore(local);
     writes = new CodedWrites(resources, minimum);
     garbage = new GarbageQueues(local, calls, view, resources.nanoTime());
+    shortWrites = new ShortWrites(resources.nanoTime(), resources.timer());
     var pieces = new Pieces(local, calls, view);
     reads =
         new PieceReader.Parts(
@@ -178,6 +180,7 @@ public final class LayoutBlobStore implements BlobStore {
         flushed -> {
           quorum.require(writer.blobId(), flushed);
           report.accept(flushed);
+          shortWrites.follow(scope, map.slots(scope, writer.blobId()), writer.ended());
           pieces
               .check()
               .acknowledged(left -> quorum.isDurable(new Flushed(left, flushed.needed())));
@@ -280,6 +283,10 @@ public final class LayoutBlobStore implements BlobStore {
 
   public MinRedundancy minRedundancy() {
     return minimum;
+  }
+
+  public ShortWrites shortWrites() {
+    return shortWrites;
   }
 
   public CodingCounts counts() {

@@ -74,4 +74,9 @@ final class ReportingWriter implements QuorumWriter {
   public Flushed flushed() {
     return writer.flushed();
   }
+
+  @Override
+  public CompletionStage<Flushed> ended() {
+    return writer.ended();
+  }
 }

@@ -44,6 +44,9 @@ import java.util.function.Predicate;
 public final class Healing implements DamageReports, AutoCloseable {
   private static final Duration ROUTINE = Intervals.seconds(60);
 
+  /** The checks of new blobs run every second, and are overdue after this. */
+  private static final Duration CHECKS_OVERDUE = Intervals.seconds(5);
+
   private final Parts parts;
   private final ClusterView view;
   private final HealingSettings settings;
@@ -51,6 +54,9 @@ public final class Healing implements DamageReports, AutoCloseable {
 
   private volatile Workers tasks = new Workers();
   private volatile Optional<Worker> comparing = Optional.empty();
+
+  /** The new blobs that were due at this time have been checked. */
+  private volatile Instant checkedUpTo;
 
   private final Executor workers;
   private final ComparisonSchedule schedule;
@@ -126,6 +132,7 @@ public final class Healing implements DamageReports, AutoCloseable {
     this.settings = settings;
     this.clock = clock;
     this.workers = workers;
+    checkedUpTo = clock.instant();
     var local = parts.local();
     schedule = new ComparisonSchedule(routine, settings.quiet(), clock);
     var pieces = new Pieces(local, parts.calls(), view);
@@ -285,6 +292,11 @@ public final class Healing implements DamageReports, AutoCloseable {
         compared);
   }
 
+  /** Whether new blobs may lack their pieces here unnoticed, as while a drive is slow to answer. */
+  public boolean areChecksOverdue() {
+    return checkedUpTo.plus(CHECKS_OVERDUE).isBefore(clock.instant());
+  }
+
   public Backlog backlog() {
     return shortfall.backlog();
   }
@@ -322,6 +334,7 @@ public final class Healing implements DamageReports, AutoCloseable {
             .among(blobs, this::isNeeded)
             .forEach(blob -> repairs.add(new Report(blob, Optional.empty())));
       }
+      checkedUpTo = now;
     } catch (RuntimeException failed) {
       // The individual checks are lost, so a comparison replaces them.
       schedule.again();

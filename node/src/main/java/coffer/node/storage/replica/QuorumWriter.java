@@ -3,6 +3,7 @@ package coffer.node.storage.replica;
 import coffer.node.peer.Member;
 import coffer.node.storage.BlobWriter;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -40,4 +41,12 @@ public interface QuorumWriter extends BlobWriter {
 
   /** Call only once {@link #finish} has succeeded. */
   Flushed flushed();
+
+  /**
+   * As {@link #flushed}, once the pieces that trail the quorum have arrived or failed too. A writer
+   * whose end waits for all of them has no others to add.
+   */
+  default CompletionStage<Flushed> ended() {
+    return CompletableFuture.completedStage(flushed());
+  }
 }

@@ -41,6 +41,7 @@ final class ReplicatedBlob implements QuorumWriter {
   private final Stragglers stragglers;
   private final boolean endsEarly;
   private final CompletableFuture<Remains> remains = new CompletableFuture<>();
+  private final CompletableFuture<Void> idle = new CompletableFuture<>();
   private final List<Member> spares;
   private final List<Copy> copies = new ArrayList<>();
   private final List<Delivery> unsettled = new ArrayList<>();
@@ -186,6 +187,11 @@ final class ReplicatedBlob implements QuorumWriter {
     return new Flushed(copies.stream().filter(copy -> copy.finished).map(Copy::member).toList(), 1);
   }
 
+  @Override
+  public CompletionStage<Flushed> ended() {
+    return idle.thenApply(_ -> flushed());
+  }
+
   private void add(Delivery delivery) {
     var failed = failure;
     if (failed != null) {
@@ -269,6 +275,9 @@ final class ReplicatedBlob implements QuorumWriter {
       }
       settle();
       offerRemains();
+      if (copies.stream().allMatch(one -> one.finished || one.dropped)) {
+        effects.add(() -> idle.complete(null));
+      }
     }
     carryOut();
   }

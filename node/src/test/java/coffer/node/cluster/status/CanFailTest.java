@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -114,6 +115,24 @@ final class CanFailTest {
     assertEquals("the index has too few voters to spare", figureOf(five).limit());
 
     assertEquals(ONE, figureOf(fiveNodes(new Code(4, 1))).target());
+  }
+
+  @Test
+  void onlyOneLossIsPromisedWhileANewBlobMayLackAPiece() {
+    List<Consumer<ReportingNodes>> doubts =
+        List.of(
+            five -> five.node("e").shortScopes = List.of("region"),
+            five -> five.recency = new Recency(Set.of(), Set.of("e"), Set.of(), Set.of()),
+            five ->
+                five.node("e").progress =
+                    new Progress(false, false, false, List.of("region"), null, null));
+    for (var doubt : doubts) {
+      var five = fiveNodes(new Code(3, 2));
+      doubt.accept(five);
+      assertEquals(ONE, figureOf(five).now());
+      assertEquals(
+          Optional.of(Margin.atMost(1)), new BlobHealth(five.reports()).margin(new Scope.Region()));
+    }
   }
 
   @Test

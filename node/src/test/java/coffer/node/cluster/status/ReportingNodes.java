@@ -64,6 +64,7 @@ public final class ReportingNodes {
     List<String> rolledBack = List.of();
     List<Group> moreReplicas = List.of();
     List<Census> censuses = List.of();
+    List<String> shortScopes = List.of();
     int drivesAbsent;
     Optional<PeerView> peerView = Optional.empty();
     List<String> unheard = List.of();
@@ -156,6 +157,7 @@ public final class ReportingNodes {
                 "region",
                 Census.Basis.placement(node.map.orElseGet(this::map), new Scope.Region())),
             node.drivesAbsent,
+            node.shortScopes,
             node.strict);
     return new NodeStatus(
         id,

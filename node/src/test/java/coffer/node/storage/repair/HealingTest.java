@@ -74,6 +74,15 @@ final class HealingTest {
     assertEquals(0, lost());
   }
 
+  @Test
+  void checksOfNewBlobsAreOverdueUntilTheyRun() {
+    assertFalse(healing(gateway).areChecksOverdue());
+    cluster.pass(Duration.ofSeconds(6));
+    assertTrue(healing(gateway).areChecksOverdue());
+    tick();
+    assertFalse(healing(gateway).areChecksOverdue());
+  }
+
   private long lost() {
     return cluster.nodes.stream().mapToLong(node -> healing(node).progress().lost()).sum();
   }
