@@ -65,7 +65,7 @@ class Store:
         """Starts a node, to which all later requests go."""
         root = self.roots[MAIN]
         environment = dict(os.environ, COFFER_BUILD="never", COFFER_ROOT_ACCESS_KEY_ID=root["access_key"],
-                           COFFER_ROOT_SECRET_ACCESS_KEY=root["secret_key"])
+                           COFFER_ROOT_SECRET_ACCESS_KEY=root["secret_key"], COFFER_SINGLE_NODE_ZONES="true")
         data = self.folder / f"node{len(self.processes)}"
         log = data.with_suffix(".log")
         with open(log, "wb") as output:

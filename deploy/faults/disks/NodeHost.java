@@ -53,7 +53,9 @@ final class NodeHost {
   private int start(String name, List<String> options) {
     if (!nodes.containsKey(name)) {
       var configuration =
-          NodeConfiguration.of(NodeOptions.parse(options.toArray(String[]::new)), Map.of());
+          NodeConfiguration.of(
+              NodeOptions.parse(options.toArray(String[]::new)),
+              Map.of("COFFER_SINGLE_NODE_ZONES", "true"));
       FolderRestore.requireWhole(configuration.settings().data());
       var supervisor = new NodeSupervisor(configuration, Clock.systemUTC());
       supervisor.start();

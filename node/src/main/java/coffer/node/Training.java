@@ -48,7 +48,6 @@ final class Training {
 
   private static Node.Started start(List<String> options, Map<String, String> environment) {
     var parsed = NodeOptions.parsePlain(options).orElseThrow();
-    var settings = NodeConfiguration.of(parsed, environment).settings();
-    return Node.start(settings, OffsetClock.system(), () -> {});
+    return Node.start(NodeConfiguration.of(parsed, environment), OffsetClock.system(), () -> {});
   }
 }

@@ -5,10 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.config.StartException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.model.BucketAlreadyOwnedByYouException;
+import software.amazon.awssdk.services.s3.model.NoSuchBucketException;
+import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** A standalone node that is to become the first node of a cluster. */
 final class FirstClusterNodeIT {
@@ -36,6 +41,40 @@ final class FirstClusterNodeIT {
       server.stop();
       said = Coffer.run(init);
       assertTrue(said.endsWith("exit 0"), said);
+    }
+  }
+
+  @Test
+  void zoneOfOneNodeTakesNoNewDirectoryBucketButKeepsThoseThatItHas(@TempDir Path folder)
+      throws Exception {
+    var old = DirectoryBuckets.name("old");
+    var data = folder.resolve("data");
+    var byDefault = Map.of("COFFER_SINGLE_NODE_ZONES", "", "COFFER_BUCKETS", old);
+    // Closing it would delete the folder.
+    StartedServer.embeddedIn(data, byDefault).stop();
+    var declared =
+        "buckets = [{ name = %s, encryption.algorithm = AES256 }, %s]"
+            .formatted(old, DirectoryBuckets.name("declared"));
+    var config = Files.writeString(folder.resolve("coffer.conf"), declared);
+    try (var node =
+            StartedServer.embeddedIn(
+                data,
+                byDefault,
+                "--config=" + config,
+                "--cluster-host=127.0.0.1",
+                "--cluster-port=" + FreePorts.inARow(3));
+        var s3 = node.s3()) {
+      var refusal = assertThrows(S3Exception.class, () -> DirectoryBuckets.create(s3, "new"));
+      assertEquals("InvalidRequest", refusal.awsErrorDetails().errorCode());
+      assertTrue(refusal.getMessage().contains("single-node-zones = true"), refusal.getMessage());
+      assertThrows(
+          BucketAlreadyOwnedByYouException.class, () -> DirectoryBuckets.create(s3, "old"));
+      s3.putObject(put -> put.bucket(old).key("k"), RequestBody.fromString("kept"));
+      s3.deleteBucketPolicy(delete -> delete.bucket(old));
+      s3.createBucket(create -> create.bucket("general"));
+      assertThrows(
+          NoSuchBucketException.class,
+          () -> s3.getBucketEncryption(get -> get.bucket(DirectoryBuckets.name("declared"))));
     }
   }
 

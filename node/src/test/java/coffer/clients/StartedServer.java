@@ -139,7 +139,12 @@ final class StartedServer implements AutoCloseable {
   }
 
   static StartedServer embeddedIn(Path data, String... arguments) throws Exception {
-    return new StartedServer(Mode.EMBEDDED, data, Map.of(), arguments);
+    return embeddedIn(data, Map.of(), arguments);
+  }
+
+  static StartedServer embeddedIn(Path data, Map<String, String> environment, String... arguments)
+      throws Exception {
+    return new StartedServer(Mode.EMBEDDED, data, environment, arguments);
   }
 
   private static Path newFolder() throws IOException {
@@ -173,6 +178,7 @@ final class StartedServer implements AutoCloseable {
     var variables = new HashMap<>(environment);
     variables.putIfAbsent("COFFER_ROOT_ACCESS_KEY_ID", ACCESS_KEY);
     variables.putIfAbsent("COFFER_ROOT_SECRET_ACCESS_KEY", SECRET);
+    variables.putIfAbsent("COFFER_SINGLE_NODE_ZONES", "true");
     return variables;
   }
 

@@ -62,6 +62,11 @@ public final class Declarer {
         || chosen.stream().allMatch(declared -> ledger.read(declared).accepts(declared));
   }
 
+  /** Whether what is declared has existed at an earlier start. Does not block. */
+  public boolean knows(Declaration declared) {
+    return !ledger.read(declared).id().isEmpty();
+  }
+
   /**
    * Applies declarations. Any failure but a refusal is worth another call.
    *

@@ -32,6 +32,9 @@ import picocli.CommandLine.Command;
       "  COFFER_REGION        the region (default: us-east-1)",
       "  COFFER_DRIVES        folders of further drives, like --drive, separated by colons",
       "  COFFER_BUCKETS       buckets to create at the start, separated by commas",
+      "  COFFER_SINGLE_NODE_ZONES",
+      "                       true allows directory buckets in a zone that has one node of a"
+          + " cluster",
       "  COFFER_DRAIN_DELAY, COFFER_DRAIN_TIMEOUT",
       "                       how long a stopping node accepts, then finishes requests (0s, 10s)",
       "  COFFER_JOIN_TOKEN    same as --token, but not visible in the process list",

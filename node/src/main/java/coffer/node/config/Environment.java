@@ -31,6 +31,7 @@ record Environment(Map<String, String> variables) {
           "COFFER_REGION",
           DriveFolders.VARIABLE,
           DeclarationSettings.VARIABLE,
+          NodeConfiguration.SINGLE_NODE_ZONES_VARIABLE,
           DrainSettings.DELAY_VARIABLE,
           DrainSettings.TIMEOUT_VARIABLE,
           "COFFER_JOIN_TOKEN",

@@ -11,15 +11,25 @@ import org.jspecify.annotations.Nullable;
  * without breaking the programs that match it with a pattern.
  */
 public final class NodeConfiguration {
+  /** The variable that overrides the setting {@code single-node-zones}. */
+  static final String SINGLE_NODE_ZONES_VARIABLE = "COFFER_SINGLE_NODE_ZONES";
+
+  static final String SINGLE_NODE_ZONES = "single-node-zones";
+
   private final NodeSettings settings;
   private final EndpointSettings endpoint;
   private final Declarations declarations;
+  private final boolean singleNodeZones;
 
   private NodeConfiguration(
-      NodeSettings settings, EndpointSettings endpoint, Declarations declarations) {
+      NodeSettings settings,
+      EndpointSettings endpoint,
+      Declarations declarations,
+      boolean singleNodeZones) {
     this.settings = settings;
     this.endpoint = endpoint;
     this.declarations = declarations;
+    this.singleNodeZones = singleNodeZones;
   }
 
   /**
@@ -35,12 +45,16 @@ public final class NodeConfiguration {
     return new NodeConfiguration(
         settings,
         EndpointSettings.of(file, environment),
-        DeclarationSettings.of(file, environment, settings));
+        DeclarationSettings.of(file, environment, settings),
+        environment
+            .setting(SINGLE_NODE_ZONES_VARIABLE)
+            .map(Setting::flag)
+            .orElse(file.flag(SINGLE_NODE_ZONES)));
   }
 
   /** Returns these settings with the defaults of all newer ones. */
   public static NodeConfiguration of(NodeSettings settings) {
-    return new NodeConfiguration(settings, EndpointSettings.DEFAULT, Declarations.NONE);
+    return new NodeConfiguration(settings, EndpointSettings.DEFAULT, Declarations.NONE, false);
   }
 
   public NodeSettings settings() {
@@ -57,9 +71,14 @@ public final class NodeConfiguration {
     return declarations;
   }
 
+  /** Whether a cluster takes new directory buckets in a zone of one node. */
+  public boolean singleNodeZones() {
+    return singleNodeZones;
+  }
+
   /** Replaces the {@link NodeSettings}, and keeps the newer settings. */
   public NodeConfiguration with(NodeSettings other) {
-    return new NodeConfiguration(other, endpoint, declarations);
+    return new NodeConfiguration(other, endpoint, declarations, singleNodeZones);
   }
 
   @Override
@@ -67,11 +86,12 @@ public final class NodeConfiguration {
     return other instanceof NodeConfiguration that
         && settings.equals(that.settings)
         && endpoint.equals(that.endpoint)
-        && declarations.equals(that.declarations);
+        && declarations.equals(that.declarations)
+        && singleNodeZones == that.singleNodeZones;
   }
 
   @Override
   public int hashCode() {
-    return Objects.hash(settings, endpoint, declarations);
+    return Objects.hash(settings, endpoint, declarations, singleNodeZones);
   }
 }

@@ -58,6 +58,7 @@ final class SettingsFile {
           UpkeepSettings.SCRUB,
           UpkeepSettings.KEPT_LOG,
           UpkeepSettings.MIN_REDUNDANCY,
+          NodeConfiguration.SINGLE_NODE_ZONES,
           "strict-sessions",
           "new-buckets-unblocked",
           OWNERSHIP,

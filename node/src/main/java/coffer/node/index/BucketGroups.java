@@ -26,6 +26,7 @@ final class BucketGroups {
 
   private final String zone;
   private final Optional<ReplicatedMembers> members;
+  private final SingleNodeZones singleNodeZones;
 
   /**
    * @param zone this node's
@@ -34,6 +35,11 @@ final class BucketGroups {
   BucketGroups(String zone, Optional<ReplicatedMembers> members) {
     this.zone = zone;
     this.members = members;
+    this.singleNodeZones = new SingleNodeZones(members);
+  }
+
+  SingleNodeZones singleNodeZones() {
+    return singleNodeZones;
   }
 
   static String ofZone(String zone) {

@@ -96,6 +96,7 @@ public final class IndexNode implements AutoCloseable {
   private final Optional<ClusterCalls> cluster;
   private final IndexCalls calls;
   private final ObjectIndex index;
+  private final SingleNodeZones singleNodeZones;
   private final ReplicatedKeyRing keyRing;
   private final Workers workers;
   private final BoundRows bound;
@@ -130,6 +131,7 @@ public final class IndexNode implements AutoCloseable {
         cluster
             .<IndexCalls>map(others -> others.client(groups))
             .orElseGet(() -> new StandaloneCalls(groups));
+    singleNodeZones = buckets.singleNodeZones();
     index = new ReplicatedIndex(calls, groups, buckets, this::require);
     keyRing.attach(calls);
     view.attach(calls);
@@ -365,6 +367,10 @@ public final class IndexNode implements AutoCloseable {
   /** Frees the space of deleted rows at once whenever a disk is full; the test must not block. */
   public void reclaimSpaceWhile(BooleanSupplier full) {
     SpaceReclaim.start(List.copyOf(rows.values()), full, workers);
+  }
+
+  public SingleNodeZones singleNodeZones() {
+    return singleNodeZones;
   }
 
   /** The members of the cluster; empty for a standalone node. */

@@ -46,8 +46,9 @@ public interface ObjectIndex {
   CompletionStage<Optional<Bucket>> findBucket(String name);
 
   /**
-   * Fails, with a sentence for the client, unless all nodes can read a new or changed bucket. To be
-   * called first, since the bucket's actor may run on a node of an earlier release.
+   * Fails, with a sentence for the client, unless all nodes can read a new or changed bucket, and
+   * the zone of a new one has {@linkplain SingleNodeZones enough nodes}. To be called first, since
+   * the bucket's actor may run on a node of an earlier release.
    */
   CompletionStage<Void> requireSupport(Bucket changed);
 

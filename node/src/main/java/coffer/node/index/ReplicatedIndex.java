@@ -137,11 +137,16 @@ record ReplicatedIndex(
 
   @Override
   public CompletionStage<Void> requireSupport(Bucket changed) {
-    return BucketFeatures.hasDocuments(changed)
-        ? findBucket(changed.name())
-            .thenCompose(
-                present -> BucketFeatures.added(present, changed).map(features).orElse(NOTHING))
-        : NOTHING;
+    var refusal = homes.singleNodeZones().refusal(changed.name());
+    if (refusal.isEmpty() && !BucketFeatures.hasDocuments(changed)) {
+      return NOTHING;
+    }
+    return findBucket(changed.name())
+        .thenCompose(
+            present ->
+                present.isEmpty() && refusal.isPresent()
+                    ? CompletableFuture.<Void>failedStage(refusal.get())
+                    : BucketFeatures.added(present, changed).map(features).orElse(NOTHING));
   }
 
   @Override

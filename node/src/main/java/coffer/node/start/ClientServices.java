@@ -123,6 +123,7 @@ final class ClientServices {
     this.machineClock = clock;
     this.base = base;
     this.pacing = pacing;
+    base.index().singleNodeZones().allow(configuration.singleNodeZones());
     this.declarations =
         new NodeDeclarations(configuration.declarations(), base, settings.zone(), this::zones);
     this.ready = () -> ready.getAsBoolean() && declarations.inPlace();

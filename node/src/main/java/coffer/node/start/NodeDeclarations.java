@@ -103,7 +103,7 @@ final class NodeDeclarations {
       }
     } catch (RuntimeException unavailable) {
       // An outage elsewhere must not keep a node that merely restarts from serving what it can.
-      if (own.hasAccepted(declared, chosen())) {
+      if (own.hasAccepted(declared, chosen(own))) {
         release();
       }
       throw unavailable;
@@ -149,8 +149,12 @@ final class NodeDeclarations {
     if (own == null) {
       return;
     }
+    if (base.others().isPresent()) {
+      // A node that has just joined may not know the other nodes of its zone yet.
+      base.index().regionCaughtUp().toCompletableFuture().join();
+    }
     try {
-      own.apply(declared, chosen());
+      own.apply(declared, chosen(own));
     } catch (Refusal refused) {
       throw new StartException(refused.sentence());
     } catch (InterruptedException stopping) {
@@ -163,14 +167,20 @@ final class NodeDeclarations {
             "{}: {} is not created until a node of its zone starts with this declaration",
             later.place(),
             later.title());
+      } else if (lacksSecondNode(later, own)) {
+        LOG.warn(
+            "{}: {} is not created until a second node of its zone starts with this declaration,"
+                + " or single-node-zones is true",
+            later.place(),
+            later.title());
       }
     }
   }
 
   /** The buckets of other zones are last, so that the outage of a zone holds back nothing else. */
-  private List<Declaration> chosen() {
+  private List<Declaration> chosen(Declarer own) {
     return declared.all().stream()
-        .filter(this::isPossible)
+        .filter(one -> isPossible(one) && !lacksSecondNode(one, own))
         .sorted(Comparator.comparing(one -> !zoneOf(one).orElse(zone).equals(zone)))
         .toList();
   }
@@ -179,6 +189,13 @@ final class NodeDeclarations {
   private boolean isPossible(Declaration one) {
     return base.others().isEmpty()
         || zoneOf(one).map(own -> own.equals(zone) || zones.get().contains(own)).orElse(true);
+  }
+
+  /** Nor must the first node of a zone fail because it is still alone. */
+  private boolean lacksSecondNode(Declaration one, Declarer own) {
+    return zoneOf(one).isPresent()
+        && base.index().singleNodeZones().refusal(one.name()).isPresent()
+        && !own.knows(one);
   }
 
   private static Optional<String> zoneOf(Declaration one) {

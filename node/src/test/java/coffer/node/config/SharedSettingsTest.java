@@ -49,6 +49,8 @@ final class SharedSettingsTest {
           "cluster-id root-key-file root-key-seal",
           "it is applied to the store, and a node warns of what differs",
           "buckets kms-keys queues",
+          "a node without it refuses the bucket, and names the setting",
+          "single-node-zones",
           "it describes the machine",
           "data drives zone file-systems index-cache kept-log-size",
           "it describes how clients reach this node",

@@ -48,7 +48,12 @@ public final class SimulatedNode {
 
   private static final Map<String, String> ENVIRONMENT =
       Map.of(
-          "COFFER_ROOT_ACCESS_KEY_ID", ROOT_KEY_ID, "COFFER_ROOT_SECRET_ACCESS_KEY", ROOT_SECRET);
+          "COFFER_ROOT_ACCESS_KEY_ID",
+          ROOT_KEY_ID,
+          "COFFER_ROOT_SECRET_ACCESS_KEY",
+          ROOT_SECRET,
+          "COFFER_SINGLE_NODE_ZONES",
+          "true");
   private static final Logger LOG = LoggerFactory.getLogger(SimulatedNode.class);
   private static final Duration RESTART_PAUSE = Duration.ofSeconds(5);
   private static final Duration STOP_MAX = Duration.ofSeconds(90);

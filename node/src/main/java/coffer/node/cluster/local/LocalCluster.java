@@ -226,6 +226,8 @@ public final class LocalCluster {
           words.addAll(List.of("--cluster-id", join.token().clusterId()));
         });
     var builder = new ProcessBuilder(LocalJvm.command(words, layout.zones() * layout.nodes()));
+    // All nodes share one machine, so a second one in a zone would protect nothing.
+    builder.environment().putIfAbsent("COFFER_SINGLE_NODE_ZONES", "true");
     joining.ifPresent(join -> builder.environment().put("COFFER_JOIN_TOKEN", join.token().token()));
     builder.redirectErrorStream(true);
     builder.redirectOutput(ProcessBuilder.Redirect.appendTo(node.log().toFile()));
