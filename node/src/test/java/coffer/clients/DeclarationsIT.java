@@ -2,6 +2,7 @@ package coffer.clients;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -114,15 +115,18 @@ final class DeclarationsIT {
     return s3.getBucketVersioning(request -> request.bucket(bucket)).statusAsString();
   }
 
+  private static SqsClient sqs(StartedServer node) {
+    return SqsClient.builder()
+        .endpointOverride(node.endpoint())
+        .region(Region.of(StartedServer.REGION))
+        .credentialsProvider(StartedServer.credentials())
+        .build();
+  }
+
   static void assertEverything(StartedServer node) {
     try (var s3 = node.s3();
         var kms = node.kms();
-        var sqs =
-            SqsClient.builder()
-                .endpointOverride(node.endpoint())
-                .region(Region.of(StartedServer.REGION))
-                .credentialsProvider(StartedServer.credentials())
-                .build()) {
+        var sqs = sqs(node)) {
       var key = key(kms, "alias/orders");
       assertEquals(2, kms.listKeys().keys().size());
       assertEquals("Orders", key.description());
@@ -187,12 +191,6 @@ final class DeclarationsIT {
       assertEquals("Suspended", versioning(s3, "logs"));
       assertEquals(30, days(s3, "logs"));
 
-      assertEquals(
-          List.of(
-              "line 1: bucket logs: lifecycle is no longer declared, and stays as it is",
-              "line 1: bucket logs: versioning is no longer declared, and stays as it is"),
-          restart(node, "buckets = [logs]").stream().sorted().toList());
-      assertEquals(30, days(s3, "logs"));
       assertEquals(List.of(), restart(node, "buckets = [{ name = logs, lifecycle = none }]"));
       assertThrows(S3Exception.class, () -> days(s3, "logs"));
 
@@ -201,6 +199,68 @@ final class DeclarationsIT {
       assertEquals(2, restart(node, text.formatted("older", 1)).size());
       assertThrows(S3Exception.class, () -> days(s3, "older"));
       assertEquals(2, s3.listBuckets().buckets().size());
+    }
+  }
+
+  @Test
+  void removedSettingsAreResetUnlessTheyWereChangedThroughTheApi() throws Exception {
+    var policies =
+        """
+        kms-keys += { alias = alias/open, policy.Statement = [{ Effect = Allow, Principal = "*", Action = "kms:*", Resource = "*" }] }
+        queues += { name = open, policy.Statement = [{ Effect = Allow, Principal = "*", Action = "sqs:*", Resource = "arn:aws:sqs:us-east-1:000000000000:open" }] }
+        kms-keys += { alias = alias/edited, description = declared }
+        """;
+    var names =
+        """
+        kms-keys = [alias/orders, alias/receipts, alias/open, alias/edited]
+        queues = [events, open]
+        buckets = [cache--zone1-az1--x-s3, orders]
+        """;
+    try (var node = StartedServer.embedded("--config", declare(EVERYTHING + policies));
+        var s3 = node.s3();
+        var kms = node.kms();
+        var sqs = sqs(node)) {
+      var edited = key(kms, "alias/edited").arn();
+      kms.updateKeyDescription(asked -> asked.keyId(edited).description("edited"));
+      assertEquals(
+          List.of(
+              "line 1: key alias/edited: description is no longer declared but is kept, because it"
+                  + " was changed through the API"),
+          restart(node, names));
+      assertEquals("edited", key(kms, edited).description());
+
+      assertThrows(S3Exception.class, () -> s3.getBucketPolicy(asked -> asked.bucket("orders")));
+      var block = s3.getPublicAccessBlock(asked -> asked.bucket("orders"));
+      assertTrue(block.publicAccessBlockConfiguration().restrictPublicBuckets());
+      assertThrows(S3Exception.class, () -> days(s3, "orders"));
+      assertEquals("Suspended", versioning(s3, "orders"));
+      var rules = s3.getBucketNotificationConfiguration(asked -> asked.bucket("orders"));
+      assertEquals(List.of(), rules.queueConfigurations());
+      assertNull(keyOfNewObject(s3, "orders"));
+      assertNull(keyOfNewObject(s3, "cache--zone1-az1--x-s3"));
+
+      var orders = key(kms, "alias/orders");
+      assertEquals("", orders.description());
+      assertFalse(
+          kms.getKeyRotationStatus(asked -> asked.keyId(orders.arn())).keyRotationEnabled());
+      var open = key(kms, "alias/open").arn();
+      assertEquals(
+          kms.getKeyPolicy(asked -> asked.keyId(orders.arn())).policy(),
+          kms.getKeyPolicy(asked -> asked.keyId(open)).policy());
+      var timeout = QueueAttributeName.VISIBILITY_TIMEOUT;
+      for (var url : sqs.listQueues().queueUrls()) {
+        var left =
+            sqs.getQueueAttributes(
+                asked -> asked.queueUrl(url).attributeNames(timeout, QueueAttributeName.POLICY));
+        assertEquals(Map.of(timeout, "30"), left.attributes());
+      }
+
+      // The file has no say in a setting that it has given up, until it declares it again.
+      kms.updateKeyDescription(asked -> asked.keyId(orders.arn()).description("later"));
+      var again = names.replace(" orders]", " { name = orders, versioning = true }]");
+      assertEquals(List.of(), restart(node, again));
+      assertEquals("later", key(kms, "alias/orders").description());
+      assertEquals("Enabled", versioning(s3, "orders"));
     }
   }
 

@@ -28,9 +28,19 @@ record Applied(String accepted, Origin origin, String id, Map<String, Agreement>
    * The fingerprints of a setting when declaration and store last agreed. They can differ, since
    * the store completes some documents.
    *
-   * @param declared empty if the setting is not declared
+   * @param declared empty if the setting has never been declared, or {@link #REMOVED}
    */
-  record Agreement(String declared, String stored) {}
+  record Agreement(String declared, String stored) {
+    /**
+     * Stands for the fingerprint of a setting that was removed from the declaration. It is not
+     * empty, so that a node that restarts with its old file does not bring the setting back.
+     */
+    static final String REMOVED = "removed";
+
+    boolean isDeclared() {
+      return !declared.isEmpty() && !declared.equals(REMOVED);
+    }
+  }
 
   Applied {
     settings = Map.copyOf(settings);

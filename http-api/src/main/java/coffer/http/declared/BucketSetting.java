@@ -39,9 +39,9 @@ public enum BucketSetting {
     return subresource;
   }
 
-  static BucketSetting of(Declaration.Value value) {
+  static BucketSetting of(String setting) {
     return Arrays.stream(values())
-        .filter(one -> one.setting.equals(value.setting()))
+        .filter(one -> one.setting.equals(setting))
         .findFirst()
         .orElseThrow();
   }

@@ -83,13 +83,24 @@ record DeclaredBuckets(
     if (text.isEmpty()) {
       return "";
     }
-    return switch (BucketSetting.of(value)) {
+    return switch (BucketSetting.of(value.setting())) {
       case ENCRYPTION -> encryption(declared, text).text();
       case VERSIONING, BLOCK -> text;
       case LIFECYCLE -> declaredRules(LIFECYCLE_ROOT, text);
       case NOTIFICATIONS -> declaredRules(NOTIFICATIONS_ROOT, text);
       case POLICY -> Comparables.ofJson(text);
     };
+  }
+
+  /** The block returns whatever new buckets get, so that no removal opens a bucket. */
+  @Override
+  public Optional<String> usual(Declaration declared, String setting) {
+    return Optional.of(
+        switch (BucketSetting.of(setting)) {
+          case ENCRYPTION, LIFECYCLE, NOTIFICATIONS, POLICY -> "";
+          case VERSIONING -> "false";
+          case BLOCK -> "true";
+        });
   }
 
   private static String declaredRules(String root, String json) {
@@ -137,7 +148,7 @@ record DeclaredBuckets(
 
   @Override
   public void set(Declaration declared, Declaration.Value value) {
-    var setting = BucketSetting.of(value);
+    var setting = BucketSetting.of(value.setting());
     var text = value.text();
     if (text.isEmpty() && setting != BucketSetting.NOTIFICATIONS) {
       calls.s3(s3, declared, "DELETE", setting.subresource(), NOTHING);

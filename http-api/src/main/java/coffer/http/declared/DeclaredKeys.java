@@ -2,6 +2,7 @@ package coffer.http.declared;
 
 import coffer.http.kms.KmsEndpoint;
 import coffer.iam.binding.PrincipalBinding;
+import coffer.kms.key.DefaultKeyPolicy;
 import coffer.kms.ring.KeyRecord;
 import coffer.kms.ring.KeyState;
 import coffer.kms.ring.KeyTable;
@@ -63,9 +64,19 @@ record DeclaredKeys(RootCalls calls, KmsEndpoint kms, KeyTable table, PrincipalB
 
   @Override
   public String comparable(Declaration declared, Declaration.Value value) {
-    return KeySetting.of(value) == KeySetting.POLICY
+    return KeySetting.of(value.setting()) == KeySetting.POLICY
         ? Comparables.ofJson(value.text())
         : value.text();
+  }
+
+  @Override
+  public Optional<String> usual(Declaration declared, String setting) {
+    return switch (KeySetting.of(setting)) {
+      case SPEC, USAGE -> Optional.empty();
+      case DESCRIPTION -> Optional.of("");
+      case ROTATION -> Optional.of("0");
+      case POLICY -> Optional.of(DefaultKeyPolicy.ofCustomerKey(declared.account()));
+    };
   }
 
   @Override
@@ -90,7 +101,7 @@ record DeclaredKeys(RootCalls calls, KmsEndpoint kms, KeyTable table, PrincipalB
   public void set(Declaration declared, Declaration.Value value) {
     var id = key(declared.account(), declared.name()).orElseThrow().keyId();
     var text = value.text();
-    switch (KeySetting.of(value)) {
+    switch (KeySetting.of(value.setting())) {
       case SPEC, USAGE ->
           throw new Refusal("This cannot be changed. Declare a new key with another alias.");
       case DESCRIPTION ->

@@ -1,6 +1,7 @@
 package coffer.http.declared;
 
 import coffer.http.sqs.SqsEndpoint;
+import coffer.store.event.Bound;
 import coffer.store.event.Queue;
 import coffer.store.event.Targets;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -26,6 +27,13 @@ record DeclaredQueues(RootCalls calls, SqsEndpoint sqs, Targets<Queue> rows) imp
   @Override
   public String comparable(Declaration declared, Declaration.Value value) {
     return value.setting().equals(POLICY) ? Comparables.ofJson(value.text()) : value.text();
+  }
+
+  @Override
+  public Optional<String> usual(Declaration declared, String setting) {
+    return rows.find(Queue.id(declared.account(), declared.name()))
+        .map(row -> row.target().with(Bound.USUAL, Queue.Settings.USUAL, 0))
+        .map(blank -> sqs.settableAttributes(blank).get(setting));
   }
 
   @Override

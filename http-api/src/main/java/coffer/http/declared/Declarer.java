@@ -5,6 +5,7 @@ import coffer.http.declared.Declaration.Value;
 import coffer.http.declared.Resources.Found;
 import coffer.kms.ring.KeyRing;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies declarations: creates what is missing, and changes the settings that {@link Verdict} lets
- * it. It deletes nothing, and writes nothing if all is in place. Blocks, and is for one thread at a
- * time.
+ * Applies declarations: creates what is missing, changes the settings that {@link Verdict} lets it,
+ * and resets those that are no longer declared. It deletes no key, queue or bucket, and writes
+ * nothing if all is in place. Blocks, and is for one thread at a time.
  */
 public final class Declarer {
   private static final Logger LOG = LoggerFactory.getLogger(Declarer.class);
@@ -126,10 +127,25 @@ public final class Declarer {
   private Map<String, String> wanted(Declaration declared) {
     var wanted = new HashMap<String, String>();
     for (var value : declared.settings()) {
-      var text = at(value, declared, () -> resources(declared).comparable(declared, value));
-      wanted.put(value.setting(), Comparables.fingerprint(text));
+      wanted.put(value.setting(), fingerprint(declared, value));
     }
     return wanted;
+  }
+
+  private String fingerprint(Declaration declared, Value value) {
+    return Comparables.fingerprint(
+        at(value, declared, () -> resources(declared).comparable(declared, value)));
+  }
+
+  /** The settings that are no longer declared. A policy is first, as it may deny other changes. */
+  private static List<String> removed(Applied applied, Map<String, String> wanted) {
+    return applied.settings().entrySet().stream()
+        .filter(entry -> entry.getValue().isDeclared() && !wanted.containsKey(entry.getKey()))
+        .map(Map.Entry::getKey)
+        .sorted(
+            Comparator.comparing((String setting) -> !setting.equalsIgnoreCase("policy"))
+                .thenComparing(Comparator.naturalOrder()))
+        .toList();
   }
 
   private Plan plan(
@@ -137,6 +153,25 @@ public final class Declarer {
     var applied = ledger.read(declared).about(found);
     var due = new ArrayList<Value>();
     var warnings = new ArrayList<String>();
+    for (var setting : unchanged ? List.<String>of() : removed(applied, wanted)) {
+      var stored = found.fingerprint(setting);
+      var reset =
+          resources(declared)
+              .usual(declared, setting)
+              .map(text -> new Value(setting, text, declared.place()))
+              .filter(usual -> !fingerprint(declared, usual).equals(stored));
+      var agreed = applied.agreement(setting).orElseThrow().stored();
+      if (reset.isEmpty()) {
+        applied = applied.with(setting, new Agreement(Agreement.REMOVED, stored));
+      } else if (agreed.equals(stored)) {
+        due.add(reset.get());
+      } else {
+        applied = applied.with(setting, new Agreement(Agreement.REMOVED, agreed));
+        warnings.add(
+            "%s: %s: %s is no longer declared but is kept, because it was changed through the API"
+                .formatted(declared.place(), declared.title(), setting));
+      }
+    }
     for (var value : declared.settings()) {
       var now = agreement(value, wanted, found);
       Consumer<String> kept =
@@ -152,21 +187,13 @@ public final class Declarer {
         case SUPERSEDED -> kept.accept("another node has applied a newer declaration");
       }
     }
-    for (var entry : applied.settings().entrySet()) {
-      var last = entry.getValue();
-      if (!unchanged && !last.declared().isEmpty() && !wanted.containsKey(entry.getKey())) {
-        applied = applied.with(entry.getKey(), new Agreement("", last.stored()));
-        warnings.add(
-            "%s: %s: %s is no longer declared, and stays as it is"
-                .formatted(declared.place(), declared.title(), entry.getKey()));
-      }
-    }
     return new Plan(applied, due, warnings);
   }
 
   private static Agreement agreement(Value value, Map<String, String> wanted, Found found) {
     return new Agreement(
-        Objects.requireNonNull(wanted.get(value.setting())), found.fingerprint(value.setting()));
+        wanted.getOrDefault(value.setting(), Agreement.REMOVED),
+        found.fingerprint(value.setting()));
   }
 
   private void carryOut(Declaration declared, Map<String, String> wanted, Plan plan) {
@@ -183,7 +210,8 @@ public final class Declarer {
                 return existing(declared);
               });
       applied = applied.with(value.setting(), agreement(value, wanted, found));
-      LOG.info("set {} of the declared {}", value.setting(), declared.title());
+      var verb = wanted.containsKey(value.setting()) ? "set" : "reset";
+      LOG.info("{} {} of the declared {}", verb, value.setting(), declared.title());
     }
     ledger.write(declared, applied.accepting(declared));
     plan.warnings().forEach(host.warnings());

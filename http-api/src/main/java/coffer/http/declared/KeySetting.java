@@ -23,9 +23,9 @@ public enum KeySetting {
     return setting;
   }
 
-  static KeySetting of(Declaration.Value value) {
+  static KeySetting of(String setting) {
     return Arrays.stream(values())
-        .filter(one -> one.setting.equals(value.setting()))
+        .filter(one -> one.setting.equals(setting))
         .findFirst()
         .orElseThrow();
   }

@@ -25,6 +25,12 @@ interface Resources {
   /** Returns a declared value in the form of {@link Found#settings}. */
   String comparable(Declaration declared, Declaration.Value value);
 
+  /**
+   * Returns the text of the value that a setting returns to when it is no longer declared; empty if
+   * it cannot be changed.
+   */
+  Optional<String> usual(Declaration declared, String setting);
+
   /** Creates it with default settings, and returns its id if it still lacks its {@link #name}. */
   Optional<String> create(Declaration declared);
 

@@ -21,6 +21,8 @@ final class VerdictTest {
     "b, C, a, A, false, CHANGED_LATER",
     "a, C, '', none, false, CHANGED_LATER",
     "a, none, '', '', false, NEVER_AGREED",
+    "a, none, removed, none, false, APPLY",
+    "a, none, removed, none, true, SUPERSEDED",
     "a, B, b, B, true, SUPERSEDED"
   })
   void onlyWhatNobodyElseHasChangedIsApplied(
