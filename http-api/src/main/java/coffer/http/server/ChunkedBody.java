@@ -83,10 +83,11 @@ final class ChunkedBody {
       state = State.INVALID;
     } else if (next != '\n') {
       line.append(next);
+    } else if (line.isEmpty() || line.indexOf("\r") != line.length() - 1) {
+      // A proxy may read a lone CR or LF otherwise, and so see another end of the request.
+      state = State.INVALID;
     } else {
-      if (!line.isEmpty() && line.charAt(line.length() - 1) == '\r') {
-        line.setLength(line.length() - 1);
-      }
+      line.setLength(line.length() - 1);
       state = stateAfterLine();
       line.setLength(0);
     }

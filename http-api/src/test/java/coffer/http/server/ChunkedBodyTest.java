@@ -39,7 +39,6 @@ final class ChunkedBodyTest {
   @ValueSource(
       strings = {
         "2\r\nab\r\n0\r\n\r\n",
-        "2\nab\n0\n\n",
         "00000000000000000002 ;a=\"b\"\r\nab\r\n00;c\r\nd: e\r\nf: g\r\n\r\n"
       })
   void bodyMayArriveByteByByte(String wire) {
@@ -52,6 +51,13 @@ final class ChunkedBodyTest {
   @ValueSource(
       strings = {
         "\r\n",
+        "1\na\r\n",
+        "1;a\na\r\n",
+        "1\r\na\n",
+        "0\n\r\n",
+        "0\r\n\n",
+        "0\r\na: b\n",
+        "0\r\na: b\rc\r\n",
         "-1\r\n",
         "0x1\r\n",
         "1 0\r\n",
