@@ -334,6 +334,32 @@ class CustomerKeys(Answers):
         self.assertEqual(b"data", content(self.copy, **customer(2)))
         self.refused(WRONG_KEY, content, self.copy, **customer(1))
 
+    def test_checksums_of_an_upload_need_its_key(self):
+        upload = begun(self.copy, ChecksumAlgorithm="SHA256", **customer(2))
+        sent = S3.upload_part(**upload, PartNumber=1, Body=b"4711", ChecksumAlgorithm="SHA256", **customer(2))
+        part = {"PartNumber": 1, "ETag": sent["ETag"]}
+        right, wrong, none = (
+            {**upload, "MultipartUpload": {"Parts": [part | more]}}
+            for more in ({"ChecksumSHA256": sent["ChecksumSHA256"]}, {"ChecksumSHA256": "A" * 43 + "="}, {})
+        )
+
+        def answer(call, request):
+            with self.assertRaises(S3.exceptions.ClientError) as refusal:
+                call(**request)
+            return refusal.exception.response["Error"]
+
+        self.assertEqual("InvalidRequest", answer(S3.list_parts, upload)["Code"])
+        self.refused(OTHER_KEY, S3.list_parts, **upload, **customer(1))
+        self.assertEqual(sent["ChecksumSHA256"], S3.list_parts(**upload, **customer(2))["Parts"][0]["ChecksumSHA256"])
+        complete = S3.complete_multipart_upload
+        self.assertEqual(answer(complete, wrong), answer(complete, right))
+        self.assertIn("ChecksumSHA256", complete(**right, **customer(2)))
+        # The repetition of a completion neither shows a checksum nor confirms a guess.
+        self.assertIn("ChecksumSHA256", complete(**right, **customer(2)))
+        for key in {}, customer(1):
+            self.assertEqual(answer(complete, wrong | key), answer(complete, right | key))
+            self.assertNotIn("ChecksumSHA256", complete(**none, **key))
+
     def test_a_block_is_named(self):
         self.block("SSE-C")
         message = (

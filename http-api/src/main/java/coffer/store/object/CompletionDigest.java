@@ -1,5 +1,7 @@
 package coffer.store.object;
 
+import coffer.store.Failure;
+import coffer.store.StoreException;
 import coffer.store.checksum.Checksum;
 import coffer.store.checksum.ChecksumAlgorithm;
 import coffer.store.checksum.RunningChecksum;
@@ -30,6 +32,13 @@ public record CompletionDigest(String parts, String checksums) {
     var other = of(complete);
     return parts.equals(other.parts)
         && (other.checksums.isEmpty() || checksums.equals(other.checksums));
+  }
+
+  /** The refusal of a completion that does not repeat the first. */
+  public static StoreException notRepeated() {
+    return new StoreException(
+        Failure.NO_SUCH_UPLOAD,
+        "The upload has been completed, with other parts, checksums or SSE-C key than these.");
   }
 
   private static String text(Checksum checksum) {

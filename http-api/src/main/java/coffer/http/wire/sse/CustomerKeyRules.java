@@ -55,6 +55,30 @@ public final class CustomerKeyRules {
     requireSame(upload, key);
   }
 
+  /**
+   * Checks the key of a request that lists or completes an upload. Clients may omit it, unless the
+   * request would show checksums of the plaintext or confirm a guess of them.
+   */
+  public static void requireForUpload(
+      ObjectEncryption upload, Optional<CustomerKey> key, boolean withChecksums) {
+    if (key.isPresent()) {
+      requireForPart(upload, key);
+    } else if (withChecksums && upload.customerKeySeal().isPresent()) {
+      throw new S3Exception(
+          S3Error.InvalidRequest,
+          "The multipart upload initiate requested encryption. Requests that involve its checksums"
+              + " must include the appropriate encryption parameters.");
+    }
+  }
+
+  /** Whether data is under an SSE-C key other than the given one, so its checksums are secret. */
+  public static boolean lacksKey(ObjectEncryption stored, Optional<CustomerKey> key) {
+    return stored
+        .customerKeySeal()
+        .filter(seal -> key.isEmpty() || !key.get().matches(seal))
+        .isPresent();
+  }
+
   private static void requireSame(ObjectEncryption stored, Optional<CustomerKey> key) {
     var seal = stored.customerKeySeal();
     if (seal.isPresent() && key.isPresent() && !key.get().matches(seal.get())) {

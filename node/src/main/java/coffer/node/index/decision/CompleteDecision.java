@@ -111,9 +111,7 @@ final class CompleteDecision {
             ? new CompletionDigest(reader.string(), reader.string()).isRepeatedBy(complete)
             : listsExtents(view, complete, made);
     if (!same || complete.size().orElse(made.info().size()) != made.info().size()) {
-      throw new StoreException(
-          Failure.NO_SUCH_UPLOAD,
-          "The upload has been completed, with other parts or checksums than these.");
+      throw CompletionDigest.notRepeated();
     }
     return new ObjectRecord(made.info(), List.of());
   }

@@ -30,6 +30,7 @@ import coffer.store.checksum.Checksum;
 import coffer.store.checksum.ChecksumAlgorithm;
 import coffer.store.encryption.ObjectEncryption;
 import coffer.store.encryption.SseAlgorithm;
+import coffer.store.object.CompletionDigest;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.Uploads;
 import coffer.store.object.Uploads.Complete;
@@ -100,7 +101,7 @@ public final class CompleteMultipartUpload implements S3Operation {
                             throw UploadRequest.noSuchUpload(id);
                           }
                           var parts = CompleteRequest.parse(body);
-                          found.ifPresent(upload -> requireFit(call, bucket, upload, customerKey));
+                          found.ifPresent(upload -> requireFit(call, bucket, upload));
                           var upload = found.orElseGet(() -> unknownUpload(bucket, key, id));
                           requireAlgorithm(upload, parts);
                           var denial =
@@ -108,6 +109,7 @@ public final class CompleteMultipartUpload implements S3Operation {
                                   access, call, bucket, key, upload.headers());
                           return commit(
                               call,
+                              found.isPresent(),
                               new Complete(
                                   bucket,
                                   upload,
@@ -119,23 +121,41 @@ public final class CompleteMultipartUpload implements S3Operation {
                         }))
         .thenApply(
             info ->
-                response(request, bucket, info)
+                response(request, bucket, info, customerKey)
                     .withAll(VersionIds.ofWrite(info))
                     .withAll(expiration(bucket, info)));
   }
 
-  /** Whether a checksum matches tells about the content, so it takes the right to decrypt. */
-  private CompletionStage<ObjectInfo> commit(S3Call call, Complete asked) {
+  /**
+   * Whether a checksum matches tells about the content, so it takes the right to decrypt or the
+   * SSE-C key.
+   *
+   * @param open whether the upload is in progress; otherwise the request may repeat its completion
+   */
+  private CompletionStage<ObjectInfo> commit(S3Call call, boolean open, Complete asked) {
     var changing = call.changing(uploads, asked.bucket());
     boolean withChecksums =
         asked.upload().checksumAlgorithm().isPresent()
             || asked.checksum().isPresent()
             || asked.parts().stream().anyMatch(part -> part.checksum().isPresent());
-    return withChecksums
-        ? encryption
-            .authorizeParts(asked.bucket(), asked.upload(), call.caller())
-            .thenCompose(_ -> changing.complete(asked))
-        : changing.complete(asked);
+    var customerKey = call.requester().customerKey();
+    if (open) {
+      CustomerKeyRules.requireForUpload(asked.upload().encryption(), customerKey, withChecksums);
+    }
+    if (!withChecksums) {
+      return changing.complete(asked);
+    }
+    return encryption
+        .authorizeParts(asked.bucket(), asked.upload(), call.caller())
+        .thenCompose(_ -> changing.complete(asked))
+        .thenApply(
+            info -> {
+              if (CustomerKeyRules.lacksKey(info.encryption(), customerKey)) {
+                // A repetition with other checksums gets the same answer.
+                throw CompletionDigest.notRepeated();
+              }
+              return info;
+            });
   }
 
   /** Returns the expiration header, which this operation omits for directory buckets. */
@@ -173,15 +193,13 @@ public final class CompleteMultipartUpload implements S3Operation {
   }
 
   /** Checks that the request fits the upload in progress, and that the bucket still takes it. */
-  private void requireFit(
-      S3Call call, Bucket bucket, Upload upload, Optional<CustomerKey> customerKey) {
+  private void requireFit(S3Call call, Bucket bucket, Upload upload) {
     var headers = call.request().headers();
     var algorithm = upload.encryption().algorithm();
     RequestProvenance.authorize(access, call, bucket, upload.key(), upload.headers());
     call.requireSignatureFor(algorithm);
     BlockedEncryption.requireAllowed(bucket, algorithm == SseAlgorithm.CUSTOMER);
     requireSameType(upload, headers);
-    requireSameKey(upload, customerKey);
     ChecksumHeaders.ofWhole(headers, upload.checksumType())
         .ifPresent(whole -> requireAnnounced(upload, whole));
   }
@@ -215,13 +233,6 @@ public final class CompleteMultipartUpload implements S3Operation {
     }
   }
 
-  /** Checks the SSE-C key, which clients may omit. */
-  static void requireSameKey(Upload upload, Optional<CustomerKey> key) {
-    if (key.isPresent()) {
-      CustomerKeyRules.requireForPart(upload.encryption(), key);
-    }
-  }
-
   private static void requireAlgorithm(Upload upload, List<ListedPart> parts) {
     boolean composite = upload.checksumType().filter(Checksum.Type.COMPOSITE::equals).isPresent();
     for (var part : parts) {
@@ -249,7 +260,8 @@ public final class CompleteMultipartUpload implements S3Operation {
     return call.with(request.with(new Headers(kept)));
   }
 
-  private static S3Response response(S3Request request, Bucket bucket, ObjectInfo info) {
+  private static S3Response response(
+      S3Request request, Bucket bucket, ObjectInfo info, Optional<CustomerKey> customerKey) {
     var location =
         (request.tls() ? "https://" : "http://")
             + request.headers().first("host").orElse("localhost")
@@ -259,7 +271,9 @@ public final class CompleteMultipartUpload implements S3Operation {
     xml.text("Bucket", bucket.name());
     xml.text("Key", info.key());
     xml.text("ETag", EntityTags.quoted(info.etag()));
-    ChecksumHeaders.writeWithType(xml, info.checksum());
+    if (!CustomerKeyRules.lacksKey(info.encryption(), customerKey)) {
+      ChecksumHeaders.writeWithType(xml, info.checksum());
+    }
     return S3Response.xml(200, xml.bytes())
         .withAll(EncryptionDecider.describe(info.encryption(), request.headers()));
   }

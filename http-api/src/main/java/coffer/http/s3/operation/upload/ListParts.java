@@ -13,6 +13,7 @@ import coffer.http.s3.header.StorageClasses;
 import coffer.http.s3.operation.S3Operation;
 import coffer.http.s3.operation.listing.ListingXml;
 import coffer.http.wire.S3Response;
+import coffer.http.wire.sse.CustomerKeyRules;
 import coffer.store.acl.BucketAcl;
 import coffer.store.bucket.Bucket;
 import coffer.store.object.Uploads;
@@ -50,7 +51,10 @@ public final class ListParts implements S3Operation {
         .thenCompose(
             found -> {
               var upload = found.orElseThrow(() -> UploadRequest.noSuchUpload(id));
-              CompleteMultipartUpload.requireSameKey(upload, call.requester().customerKey());
+              CustomerKeyRules.requireForUpload(
+                  upload.encryption(),
+                  call.requester().customerKey(),
+                  upload.checksumAlgorithm().isPresent());
               return access
                   .authorizeChecksums(call, bucket, upload.key(), upload.encryption())
                   .thenCompose(permitted -> parts(bucket, upload, marker, maxParts))
