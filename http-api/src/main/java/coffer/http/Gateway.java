@@ -6,6 +6,7 @@ import coffer.http.auth.Authentication;
 import coffer.http.auth.S3Call;
 import coffer.http.auth.sigv4.SigV4Verifier;
 import coffer.http.batch.JobGateway;
+import coffer.http.console.ConsoleOrigin;
 import coffer.http.control.ControlEndpoint;
 import coffer.http.control.ControlOperations;
 import coffer.http.declared.Declarer;
@@ -87,6 +88,7 @@ public final class Gateway {
   private final Router router;
   private final FileSystemRoutes files;
   private final CrossOrigin crossOrigin;
+  private final ConsoleOrigin console;
   private final Websites websites;
   private final ControlEndpoint control;
   private final SqsEndpoint sqs;
@@ -176,6 +178,7 @@ public final class Gateway {
                     served.objects(),
                     served.uploads()));
     this.crossOrigin = new CrossOrigin(parts.buckets());
+    this.console = new ConsoleOrigin(parts.settings().domains());
     this.router = new Router(S3Operations.of(environment));
     this.websites =
         new Websites(
@@ -335,7 +338,17 @@ public final class Gateway {
       return MinioPaths.probe(
           dependencies.buckets(), () -> forBuckets(request), () -> forServices(request));
     }
-    return forServices(request);
+    return ConsoleOrigin.isPage(request) ? consolePage(request) : forServices(request);
+  }
+
+  private CompletionStage<S3Response> consolePage(S3Request request) {
+    return websites
+        .hasCustomHost(request)
+        .thenCompose(
+            taken ->
+                taken
+                    ? CompletableFuture.completedStage(ConsoleOrigin.takenByWebsite())
+                    : forServices(request));
   }
 
   private CompletionStage<S3Response> forServices(S3Request request) {
@@ -400,7 +413,8 @@ public final class Gateway {
     }
     return request.method().equals("OPTIONS")
         ? responses.respond("Preflight", request, () -> crossOrigin.preflight(request))
-        : crossOrigin.withCorsHeaders(request, routed(request));
+        : crossOrigin.withCorsHeaders(
+            request, routed(request).thenApply(answer -> console.guarded(request, answer)));
   }
 
   private CompletionStage<S3Response> routed(S3Request request) {

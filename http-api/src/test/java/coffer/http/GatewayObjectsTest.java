@@ -1,6 +1,7 @@
 package coffer.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.http.fakes.FakeKeys;
@@ -31,10 +32,12 @@ import javax.crypto.spec.SecretKeySpec;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests of requests for objects with each kind of signature, through the complete gateway. */
@@ -47,6 +50,7 @@ final class GatewayObjectsTest {
   private static final String CHUNKS = "5\r\nhello\r\n0\r\n\r\n";
   private static final String PARTS =
       "<CompleteMultipartUpload><Part><PartNumber>1</PartNumber><ETag>e</ETag></Part></CompleteMultipartUpload>";
+  private static final String POLICY = "Content-Security-Policy";
   private static final Map<String, String> NONE = Map.of();
 
   private final InMemoryBuckets buckets = new InMemoryBuckets();
@@ -85,6 +89,45 @@ final class GatewayObjectsTest {
         "XAmzContentSHA256Mismatch",
         code(send("PUT", "/open/a", Map.of(HASH, "0".repeat(64)), "hello")));
     assertEquals("NoSuchKey", code(version4("GET", "/open/a", NONE, "")));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "text/html | sandbox",
+        "image/svg+xml | sandbox",
+        "application/xml | sandbox",
+        "unknown/unknown | sandbox",
+        "video/a+xml | sandbox",
+        "application/pdf;a=b, text/html | sandbox",
+        "application/pdf |",
+        "video/mp4 |"
+      })
+  void objectsAtTheHostOfTheConsoleAreSandboxed(String type, @Nullable String policy) {
+    version4("PUT", "/open/page", Map.of("content-type", type), "<script></script>");
+    for (var headers : List.of(NONE, Map.of("range", "bytes=0-8"))) {
+      assertEquals(policy, send("GET", "/open/page", headers, "").headers().get(POLICY));
+    }
+    var overridden = version4("GET", "/open/page?response-content-type=html", NONE, "");
+    assertEquals("sandbox", overridden.headers().get(POLICY));
+  }
+
+  @Test
+  void pagesRunOnlyAtHostsWithoutTheConsole() {
+    version4("PUT", "/open/page", Map.of("content-type", "text/html"), "<script></script>");
+    var virtual = send("GET", "/open/page", Map.of("host", "open.example.org"), "");
+    assertEquals(200, virtual.status());
+    assertFalse(virtual.headers().containsKey(POLICY));
+
+    var host = Map.of("host", "www.example.com");
+    version4("PUT", "/www.example.com", NONE, "");
+    assertEquals(200, send("GET", "/-/console/", host, "").status());
+    var website =
+        "<WebsiteConfiguration><IndexDocument><Suffix>a</Suffix></IndexDocument></WebsiteConfiguration>";
+    assertEquals("200", code(version4("PUT", "/www.example.com?website", NONE, website)));
+    assertEquals(404, send("GET", "/-/console/", host, "").status());
+    assertEquals(404, send("GET", "/-/console/index.html", host, "").status());
   }
 
   @Test
@@ -218,7 +261,7 @@ final class GatewayObjectsTest {
             false,
             true,
             ObjectOwnership.BUCKET_OWNER_ENFORCED,
-            List.of(),
+            List.of("example.org"),
             asOnAws,
             asOnAws,
             false,

@@ -53,6 +53,15 @@ public record Addressing(Optional<String> bucket, Optional<String> key) {
     return request.rawPath().startsWith("/-/") && request.bucket().filter("-"::equals).isPresent();
   }
 
+  /** Whether the host of a request names the bucket, so that the node's endpoints are not there. */
+  public static boolean isVirtualHost(S3Request request, List<String> domains) {
+    return request
+        .headers()
+        .first("host")
+        .flatMap(host -> virtualBucket(host, domains))
+        .isPresent();
+  }
+
   private static Optional<String> virtualBucket(String host, List<String> domains) {
     var name = hostName(host);
     if (name.startsWith("[") || isIpv4(name) || domains.contains(name)) {

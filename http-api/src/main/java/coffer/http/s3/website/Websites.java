@@ -9,7 +9,9 @@ import coffer.store.bucket.Buckets;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -61,6 +63,24 @@ public final class Websites {
               var ofBucket = ofBucket(request, custom.get());
               return website.apply(ofBucket, new WebsitePage(ofBucket, finding, read));
             });
+  }
+
+  /**
+   * Whether a bucket has a website at the host of a request. False if that is not known soon, so
+   * that a caller does not wait for a region without a quorum.
+   */
+  public CompletionStage<Boolean> hasCustomHost(S3Request request) {
+    var custom = hosts.custom(request);
+    if (custom.isEmpty()) {
+      return CompletableFuture.completedStage(false);
+    }
+    return buckets
+        .find(custom.get())
+        .handle(
+            (found, failure) ->
+                failure == null && found.flatMap(Websites::configuration).isPresent())
+        .toCompletableFuture()
+        .completeOnTimeout(false, 2, TimeUnit.SECONDS);
   }
 
   private static Optional<String> configuration(Bucket bucket) {
