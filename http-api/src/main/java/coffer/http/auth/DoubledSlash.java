@@ -1,5 +1,6 @@
 package coffer.http.auth;
 
+import coffer.http.auth.sigv4.SignedRequest;
 import coffer.http.wire.S3Request;
 import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.BucketNames;
@@ -32,7 +33,12 @@ public final class DoubledSlash {
   static boolean isSentByClient(S3Request request) {
     return isIn(request)
         && BucketNames.kindOf(request.bucket().orElse("")) == BucketKind.DIRECTORY
-        && (isCreateSession(request) || release(request) >= SINCE);
+        && (isCreateSession(request) || (release(request) >= SINCE && !isLink(request)));
+  }
+
+  /** The user agent of a link is its holder's, who must not choose another key by it. */
+  private static boolean isLink(S3Request request) {
+    return SignedRequest.isPresigned(request.query());
   }
 
   private static boolean isCreateSession(S3Request request) {

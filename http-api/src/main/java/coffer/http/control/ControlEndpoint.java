@@ -3,6 +3,8 @@ package coffer.http.control;
 import coffer.http.auth.Authentication;
 import coffer.http.auth.Caller;
 import coffer.http.auth.S3Call;
+import coffer.http.auth.sigv2.SigV2Request;
+import coffer.http.auth.sigv4.SigV4Errors;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
@@ -96,6 +98,9 @@ public final class ControlEndpoint {
 
   /** Authenticates and performs a call, and records its outcome. */
   public CompletionStage<S3Response> handle(Found found, S3Request request) {
+    if (SigV2Request.isIn(request)) {
+      throw SigV4Errors.oldVersion(found.operation().name());
+    }
     var call = authentication.authenticate(request);
     request.connection().admit(call.caller().principal());
     requireAccount(call);

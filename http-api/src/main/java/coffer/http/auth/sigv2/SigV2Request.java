@@ -1,6 +1,7 @@
 package coffer.http.auth.sigv2;
 
 import coffer.http.auth.sigv4.SigV4Errors;
+import coffer.http.auth.sigv4.SigV4Verifier;
 import coffer.http.auth.sigv4.SignedDate;
 import coffer.http.auth.sigv4.SignedRequest;
 import coffer.http.error.S3Error;
@@ -45,9 +46,14 @@ public record SigV2Request(S3Request request, SignedRequest signature) {
     return query.has(SIGNATURE) || query.has(ACCESS_KEY_ID);
   }
 
+  /** Whether a signature of version 2 covers a query parameter. */
+  public static boolean signs(String parameter) {
+    return StringToSign.covers(parameter);
+  }
+
   /**
    * Parses the signature. Fails with InvalidArgument or AccessDenied if it is malformed, and with
-   * InvalidRequest for directory buckets, which do not support version 2.
+   * InvalidRequest for directory buckets and for what else version 2 does not protect.
    */
   public static SigV2Request parse(S3Request request) {
     if (request.bucket().filter(b -> BucketNames.kindOf(b) == BucketKind.DIRECTORY).isPresent()) {
@@ -59,7 +65,19 @@ public record SigV2Request(S3Request request, SignedRequest signature) {
         || SignedRequest.isPresigned(request.query())) {
       throw SigV4Errors.twoMechanisms();
     }
+    requireProtected(request);
     return presigned ? ofQuery(request) : ofHeader(request, authorizations.getFirst());
+  }
+
+  private static void requireProtected(S3Request request) {
+    for (var name : request.headers().values().keySet()) {
+      if (name.startsWith(SigV4Verifier.OWN_HEADERS)) {
+        throw SigV4Errors.oldVersion("the header " + name);
+      }
+    }
+    if (request.query().parameters().stream().anyMatch(StringToSign::hidesAnother)) {
+      throw SigV4Errors.oldVersion("a parameter that contains another one");
+    }
   }
 
   private static SigV2Request ofHeader(S3Request request, String authorization) {
@@ -120,6 +138,10 @@ public record SigV2Request(S3Request request, SignedRequest signature) {
     for (var parameter : query.parameters()) {
       var name = parameter.name().toLowerCase(Locale.ROOT);
       if (name.startsWith("x-amz-") || SIGNED.contains(name)) {
+        // Headers are signed as lines, so such a one could stand in for the next.
+        if (name.contains(":") || name.contains("\n") || parameter.value().contains("\n")) {
+          throw SigV4Errors.oldVersion("a header that contains another one");
+        }
         var given = new ArrayList<>(all.getOrDefault(name, List.of()));
         if (!given.contains(parameter.value())) {
           given.add(parameter.value());

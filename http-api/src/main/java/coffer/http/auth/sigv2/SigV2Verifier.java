@@ -12,6 +12,7 @@ import coffer.store.text.Ascii;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
@@ -27,9 +28,13 @@ public record SigV2Verifier(Clock clock) {
   /** Seconds since 1970 with more digits are beyond the year 9999. */
   private static final int EXPIRES_DIGITS_MAX = 12;
 
+  /** The week of Version 4, and the time by which the signer's clock may be ahead. */
+  private static final Duration LIFETIME_MAX = Duration.ofDays(7).plusMinutes(15);
+
   /**
    * Verifies the signature of a request. Fails with SignatureDoesNotMatch, with
-   * RequestTimeTooSkewed, or with AccessDenied for an expired URL.
+   * RequestTimeTooSkewed, with AccessDenied for an expired URL, or with
+   * AuthorizationQueryParametersError for one that lasts more than a week.
    *
    * @return the signing mode of the body, which is not signed itself
    */
@@ -63,7 +68,13 @@ public record SigV2Verifier(Clock clock) {
     }
     var end = Instant.ofEpochSecond(Long.parseLong(expires));
     var now = clock.instant();
-    if (!now.minus(ClockLead.of(clock).ofDeadline(end, now)).isBefore(end)) {
+    var left = Duration.between(now.minus(ClockLead.of(clock).ofDeadline(end, now)), end);
+    if (left.compareTo(LIFETIME_MAX) > 0) {
+      throw new S3Exception(
+          S3Error.AuthorizationQueryParametersError,
+          "Expires must be at most a week (604800 seconds) from now.");
+    }
+    if (!left.isPositive()) {
       throw new S3Exception(
           S3Error.AccessDenied,
           "Request has expired",
@@ -75,7 +86,7 @@ public record SigV2Verifier(Clock clock) {
 
   private static void requireSame(SigV2Request signed, String secret, String date) {
     var signature = signed.signature();
-    var candidates = StringToSign.candidates(signed.request(), date.strip(), signature.presigned());
+    var candidates = StringToSign.candidates(signed.request(), date.strip());
     for (var text : candidates) {
       if (signature.hasSignature(sign(secret, text))) {
         return;

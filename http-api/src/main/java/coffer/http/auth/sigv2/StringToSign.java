@@ -12,30 +12,49 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The text that signature version 2 signs: method, Content-MD5, Content-Type, date, {@code x-amz-*}
  * headers, path and subresource. Neither the host, the body nor other parameters are signed.
  */
 final class StringToSign {
-  /**
-   * The parameters that all clients sign: those of the AWS page, and those that boto3, s3cmd and
-   * the AWS SDK for Java 1 agree on.
-   */
-  private static final Set<String> SIGNED_BY_ALL =
+  /** The subresources of S3, and the parameters that select a version or a part. */
+  private static final Set<String> SIGNED =
       Set.of(
+          "abac",
+          "accelerate",
           "acl",
+          "analytics",
+          "attributes",
           "cors",
           "delete",
+          "encryption",
+          "intelligent-tiering",
+          "inventory",
+          "legal-hold",
           "lifecycle",
           "location",
           "logging",
+          "metadataConfiguration",
+          "metadataInventoryTable",
+          "metadataJournalTable",
+          "metadataTable",
+          "metrics",
           "notification",
+          "object-lock",
+          "ownershipControls",
           "partNumber",
           "policy",
+          "policyStatus",
+          "publicAccessBlock",
+          "renameObject",
           "replication",
           "requestPayment",
           "restore",
+          "retention",
+          "select",
+          "select-type",
           "tagging",
           "torrent",
           "uploadId",
@@ -45,35 +64,7 @@ final class StringToSign {
           "versions",
           "website");
 
-  /** Subresources that some clients sign. */
-  private static final Set<String> SIGNED_BY_SOME =
-      Set.of(
-          "abac",
-          "accelerate",
-          "analytics",
-          "attributes",
-          "encryption",
-          "intelligent-tiering",
-          "inventory",
-          "legal-hold",
-          "metadataConfiguration",
-          "metadataInventoryTable",
-          "metadataJournalTable",
-          "metadataTable",
-          "metrics",
-          "object-lock",
-          "ownershipControls",
-          "policyStatus",
-          "publicAccessBlock",
-          "quota",
-          "renameObject",
-          "replication-resync",
-          "replication-status",
-          "retention",
-          "select",
-          "select-type",
-          "session",
-          "sessions");
+  private static final String OVERRIDE = "response-";
 
   private StringToSign() {}
 
@@ -81,10 +72,8 @@ final class StringToSign {
    * Returns the texts that a client may have signed for a request.
    *
    * @param date the date of the request, or the expiry of a presigned URL
-   * @param presigned whether anybody may hold the signature. It must then cover each subresource,
-   *     or the holder could add one
    */
-  static List<String> candidates(S3Request request, String date, boolean presigned) {
+  static List<String> candidates(S3Request request, String date) {
     var headers = request.headers();
     var start =
         request.method()
@@ -96,19 +85,29 @@ final class StringToSign {
             + date
             + "\n"
             + amzHeaders(headers);
-    var queries = new ArrayList<String>(2);
-    queries.add(subresources(request.query(), true));
-    var documented = subresources(request.query(), false);
-    if (!presigned && !documented.equals(queries.getFirst())) {
-      queries.add(documented);
+    var query = subresources(request.query());
+    return paths(request).stream().map(path -> start + path + query).toList();
+  }
+
+  /** Whether the signature covers a query parameter. */
+  static boolean covers(String name) {
+    return SIGNED.contains(name) || name.startsWith(OVERRIDE);
+  }
+
+  /**
+   * Whether a parameter is signed like two. Names and values are signed without their encoding, so
+   * the holder of a link could remove a parameter by making it a part of the one before it.
+   */
+  static boolean hidesAnother(Query.Parameter parameter) {
+    var name = parameter.name();
+    if (!covers(name)) {
+      return false;
     }
-    var candidates = new ArrayList<String>(4);
-    for (var path : paths(request)) {
-      for (var query : queries) {
-        candidates.add(start + path + query);
-      }
-    }
-    return candidates;
+    return name.contains("&")
+        || name.contains("=")
+        || Stream.of(parameter.value().split("&", -1))
+            .skip(1)
+            .anyMatch(rest -> covers(rest.split("=", -1)[0]));
   }
 
   private static String amzHeaders(Headers headers) {
@@ -163,13 +162,11 @@ final class StringToSign {
     return request.bucket();
   }
 
-  private static String subresources(Query query, boolean all) {
+  private static String subresources(Query query) {
     var signed = new TreeMap<String, List<String>>();
     for (var parameter : query.parameters()) {
       var name = parameter.name();
-      if (SIGNED_BY_ALL.contains(name)
-          || name.startsWith("response-")
-          || all && SIGNED_BY_SOME.contains(name)) {
+      if (covers(name)) {
         signed.computeIfAbsent(name, first -> new ArrayList<>()).add(parameter.value());
       }
     }

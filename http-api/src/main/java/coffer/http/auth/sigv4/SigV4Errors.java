@@ -102,4 +102,12 @@ public final class SigV4Errors {
         "The authorization mechanism you have provided is not supported. Please use"
             + " AWS4-HMAC-SHA256.");
   }
+
+  /** The same for a part of a request that Signature Version 2 does not protect. */
+  public static S3Exception oldVersion(String unprotected) {
+    return new S3Exception(
+        S3Error.InvalidRequest,
+        "%s Signature Version 2 does not protect %s."
+            .formatted(oldVersion().getMessage(), unprotected));
+  }
 }

@@ -14,11 +14,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The verifier of SigV4 signatures, which compares them in constant time. All {@code x-amz-*}
- * headers must be signed, so that the holder of a presigned URL cannot change the request with
- * additional headers.
+ * The verifier of SigV4 signatures, which compares them in constant time. All {@code x-amz-*} and
+ * {@code x-coffer-*} headers must be signed, so that the holder of a presigned URL cannot change
+ * the request with additional headers.
  */
 public final class SigV4Verifier {
+  /** The prefix of Coffer's own headers. */
+  public static final String OWN_HEADERS = "x-coffer-";
+
   private static final Set<String> GLOBAL = Set.of("iam", "sts", "coffer");
   private static final Set<String> S3 = Set.of("s3", "s3express");
 
@@ -202,7 +205,7 @@ public final class SigV4Verifier {
     }
     var unsigned = new ArrayList<String>(0);
     for (var name : request.headers().values().keySet()) {
-      if (name.startsWith("x-amz-") && !isSigned(name, signed)) {
+      if ((name.startsWith("x-amz-") || name.startsWith(OWN_HEADERS)) && !isSigned(name, signed)) {
         unsigned.add(name);
       }
     }

@@ -25,6 +25,12 @@ public final class Router {
    *     ListBuckets
    */
   public Route route(S3Request request, String scope) {
+    var route = find(request, scope);
+    Version2Routes.require(route, request);
+    return route;
+  }
+
+  private Route find(S3Request request, String scope) {
     if (request.bucket().isEmpty()) {
       return subresources.routeOfService(request, scope);
     }

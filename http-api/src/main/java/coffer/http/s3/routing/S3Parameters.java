@@ -41,8 +41,12 @@ public final class S3Parameters {
 
   private final Set<String> strayHeaders = new HashSet<>();
   private final Set<String> strayQuery = new HashSet<>();
+  private final Set<String> ownQuery = new HashSet<>();
 
   private S3Parameters(Set<String> known, Set<String> own) {
+    own.stream()
+        .filter(name -> name.startsWith("?"))
+        .forEach(name -> ownQuery.add(name.substring(1)));
     for (var name : known) {
       if (own.contains(name) || own.contains("!" + name)) {
         continue;
@@ -67,6 +71,11 @@ public final class S3Parameters {
     table.forEach((operation, own) -> found.put(operation, new S3Parameters(known, own)));
     LIKE.forEach((own, ofS3) -> found.put(own, Objects.requireNonNull(found.get(ofS3))));
     return Map.copyOf(found);
+  }
+
+  /** The names of an operation's query parameters. */
+  static Iterable<String> queryOf(String operation) {
+    return BY_OPERATION.getOrDefault(operation, WITHOUT_ROW).ownQuery;
   }
 
   /** Returns the call without the parameters of other operations; the same call if it has none. */

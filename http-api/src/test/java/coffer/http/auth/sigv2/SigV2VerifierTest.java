@@ -176,8 +176,11 @@ final class SigV2VerifierTest {
     var target =
         "/k?AWSAccessKeyId=A&content-type=text%2Fx&x-amz-meta-a=1&Expires=2000000000&Signature="
             + signature;
-    var now = "2007-03-29T03:40:19Z";
+    var now = "2033-05-11T03:33:20Z";
     verify(now, request("PUT", target, HOST));
+    assertEquals(
+        "AuthorizationQueryParametersError",
+        code("2033-05-11T03:00:00Z", request("PUT", target, HOST)));
     verify(now, request("PUT", target, HOST, "content-type: text/x", "x-amz-meta-a: 1"));
     assertEquals(
         Optional.of("1"),
