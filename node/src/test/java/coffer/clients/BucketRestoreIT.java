@@ -208,6 +208,7 @@ final class BucketRestoreIT {
         List.of(
             "--bucket none",
             "--bucket plain --prefix none --as none",
+            "--bucket all --as plain",
             "--bucket plain --as none--zone1-az1--x-s3",
             "--prefix a/")) {
       var refused = restore(server, words);

@@ -95,6 +95,34 @@ public record LifecycleConfiguration(List<Rule> rules) {
     return new String(named.bytes(), StandardCharsets.UTF_8);
   }
 
+  /** Returns a stored configuration with all its rules disabled. */
+  public static String disabled(String xml) {
+    var changed = XmlWriter.document(ROOT);
+    for (var rule : storedRules(xml)) {
+      changed.open("Rule");
+      for (var child : rule.children()) {
+        if (child.name().equals("Status")) {
+          changed.text("Status", "Disabled");
+        } else {
+          changed.element(child);
+        }
+      }
+      changed.close();
+    }
+    return TransitionMinimum.storedIn(xml)
+        .appendTo(new String(changed.bytes(), StandardCharsets.UTF_8));
+  }
+
+  /** Whether a stored configuration has a rule that is enabled. */
+  public static boolean anyEnabled(String xml) {
+    return storedRules(xml).stream()
+        .anyMatch(rule -> rule.childText("Status").orElse("").strip().equals("Enabled"));
+  }
+
+  private static List<XmlElement> storedRules(String xml) {
+    return XmlElement.parse(xml.getBytes(StandardCharsets.UTF_8), ROOT).children("Rule");
+  }
+
   /**
    * Parses a stored configuration, which may be older than the current validation by {@code
    * LifecycleRequest}. Fails with a StoreException of status 4xx or 501.

@@ -67,7 +67,10 @@ final class BucketRestoreOptions {
       lines.add(
           "created the bucket "
               + request.as()
-              + (same ? "" : ", without policy and rules for lifecycle, events or replication"));
+              + (same
+                  ? ""
+                  : ", with the denials of %s, and without its policy's grants, events and replication"
+                      .formatted(request.bucket())));
     }
     lines.add(
         "restored %s of %s from backup %s into %s; %,d already present"
@@ -94,7 +97,13 @@ final class BucketRestoreOptions {
                   Count.of(result.unversioned(), "older version was", "older versions were"),
                   request.as()));
     }
-    if (result.expiring() && result.restored() > 0) {
+    if (result.expiring() && result.created()) {
+      lines.add(
+          ("the lifecycle rules of %s are disabled, since they count from the objects' old dates."
+                  + " To enable one, set its Status to Enabled in the console, or with aws s3api"
+                  + " get-bucket-lifecycle-configuration and put-bucket-lifecycle-configuration")
+              .formatted(request.as()));
+    } else if (result.expiring() && result.restored() > 0) {
       lines.add("the objects keep their dates: the bucket's lifecycle rules may delete them soon");
     }
     return lines;

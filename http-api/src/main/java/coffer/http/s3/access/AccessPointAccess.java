@@ -56,13 +56,15 @@ final class AccessPointAccess {
       Question asked) {
     boolean restricted = PublicAccess.block(bucket, through).restrictPublicBuckets();
     var arn = asked.key().isEmpty() ? bucket.arn() : bucket.arn() + "/" + asked.key();
-    var byBucket =
+    var request = request(call, asked, arn, PolicyResource.of(bucket, tags, through));
+    var byName =
         permissions.refusal(
-            request(call, asked, arn, PolicyResource.of(bucket, tags, through)),
+            request,
             bucket.account(),
             bucket.policy(),
             asked.acl(),
             policy -> restricted && policy.isPublic());
+    var byBucket = Refusal.either(byName, permissions.refusalAsOriginals(request, bucket));
     if (through.isEmpty()) {
       return byBucket;
     }
@@ -84,6 +86,15 @@ final class AccessPointAccess {
     var request =
         request(call, new Question(action, "", subject, AclOutcome.NO_ACLS), arn, resource);
     return Refusal.of(PolicyEvaluator.evaluate(request), request.principal().account());
+  }
+
+  /** As {@link #ownRefusal}, for an action on a bucket. */
+  Optional<Refusal> ownRefusal(S3Call call, String action, Bucket bucket, Subject subject) {
+    var asked = new Question(action, "", subject, AclOutcome.NO_ACLS);
+    var resource = PolicyResource.of(bucket, bucket.tags(), Optional.empty());
+    return Refusal.either(
+        ownRefusal(call, action, bucket.arn(), resource, subject),
+        permissions.refusalAsOriginals(request(call, asked, bucket.arn(), resource), bucket));
   }
 
   private AccessRequest request(S3Call call, Question asked, String arn, PolicyResource resource) {

@@ -89,8 +89,7 @@ final class DirectoryBucketAccess {
         || !call.caller().principal().account().equals(bucket.account())) {
       return Refusal.PLAIN;
     }
-    var resource = PolicyResource.of(bucket, bucket.tags(), Optional.empty());
-    return points.ownRefusal(call, action, bucket.arn(), resource, given);
+    return points.ownRefusal(call, action, bucket, given);
   }
 
   /**

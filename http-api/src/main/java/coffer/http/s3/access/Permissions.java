@@ -1,12 +1,14 @@
 package coffer.http.s3.access;
 
 import coffer.policy.AccessRequest;
+import coffer.policy.CopiedResource;
 import coffer.policy.ParsedDocuments;
 import coffer.policy.PolicyDocument;
 import coffer.policy.PolicyEvaluator;
 import coffer.policy.PolicySyntaxException;
 import coffer.policy.Principal;
 import coffer.store.bucket.Bucket;
+import coffer.store.bucket.BucketOriginals;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -41,6 +43,18 @@ public final class Permissions {
             && !caller.account().equals(owner)
             && policy.filter(ownerOnly).isPresent();
     return shutOut ? Refusal.PLAIN : Refusal.of(verdict, owner);
+  }
+
+  /** Decides about a request to a restored copy by the names of its originals. */
+  Optional<Refusal> refusalAsOriginals(AccessRequest request, Bucket bucket) {
+    var refusal = Optional.<Refusal>empty();
+    for (var original : BucketOriginals.of(bucket)) {
+      var verdict =
+          CopiedResource.evaluate(
+              request, bucket.arn(), original, bucket.policy().map(this::parsed));
+      refusal = Refusal.either(refusal, Refusal.of(verdict, bucket.account()));
+    }
+    return refusal;
   }
 
   /**

@@ -99,7 +99,7 @@ public final class BucketRestore {
    * Numbers of objects and older versions.
    *
    * @param created whether the bucket was
-   * @param expiring whether the bucket has lifecycle rules
+   * @param expiring whether it has lifecycle rules: disabled ones if created, else enabled ones
    * @param there the bucket had them
    * @param kept the bucket has others in their place
    * @param unversioned older versions, for a bucket without versioning

@@ -177,7 +177,7 @@ public sealed interface NodeCall {
    *
    * @param id null while there is none
    * @param group has its rows; while there is none, a group of the scope that its blobs will have
-   * @param expiring whether it has lifecycle rules
+   * @param expiring whether it has lifecycle rules: disabled ones if created, else enabled ones
    * @param copies whether its blobs get ids that keep them from being coded
    */
   record FoundBucket(

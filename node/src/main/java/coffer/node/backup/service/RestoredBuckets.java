@@ -13,7 +13,8 @@ import coffer.node.peer.placement.BucketHome;
 import coffer.node.peer.placement.Scope;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketNames;
-import coffer.store.event.EventDocuments;
+import coffer.store.bucket.BucketOriginals;
+import coffer.store.bucket.LifecycleConfiguration;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -40,9 +41,10 @@ record RestoredBuckets(IndexNode index) {
                 () ->
                     new IOException(
                         "the row of bucket " + call.saved() + " was changed on a disk"));
-    var made = made(saved, call);
+    var made =
+        made(saved, call, find(saved.name()).filter(of -> of.account().equals(saved.account())));
     var buckets = index.index();
-    var present = BackupCalls.done(buckets.findBucket(call.name()), "the index does not answer");
+    var present = find(call.name());
     if (present.isEmpty() && call.create()) {
       BackupCalls.done(buckets.requireSupport(made), "a node does not answer");
       var stored =
@@ -61,13 +63,27 @@ record RestoredBuckets(IndexNode index) {
       throw new IOException(
           "the bucket " + call.name() + " belongs to another account: choose a name with --as");
     }
+    if (present.filter(bucket -> !takes(bucket, saved)).isPresent()) {
+      throw new IOException(
+          "the bucket %s exists, and may be more open than %s: choose a new name with --as"
+              .formatted(call.name(), saved.name()));
+    }
     var bucket = present.orElse(made);
     return new FoundBucket(
         present.map(Bucket::id).orElse(null),
         present.map(BucketHome::group).orElseGet(() -> Scope.of(made).id()),
         false,
-        bucket.lifecycle().isPresent(),
+        bucket.lifecycle().filter(LifecycleConfiguration::anyEnabled).isPresent(),
         keepsCopies(bucket));
+  }
+
+  private Optional<Bucket> find(String name) throws IOException {
+    return BackupCalls.done(index.index().findBucket(name), "the index does not answer");
+  }
+
+  /** Only the saved bucket and its copies have its restrictions. */
+  static boolean takes(Bucket present, Bucket saved) {
+    return present.name().equals(saved.name()) || BucketOriginals.of(present).contains(saved.arn());
   }
 
   /** Creates a bucket under the id that orphaned objects have, and returns its name. */
@@ -84,11 +100,12 @@ record RestoredBuckets(IndexNode index) {
   }
 
   /**
-   * Under another name a bucket has no policy, whose resources are of the old name, and no
-   * lifecycle rules, which would delete again what the operator wants to look at. Nor does it
-   * notify or replicate: its changes would pass for the original's at the other end.
+   * The bucket that a restore creates. Its lifecycle rules are disabled: they count from the old
+   * dates, and would delete again what has just come back.
+   *
+   * @param original the bucket of the saved name and account, if the store has one
    */
-  static Bucket made(Bucket saved, OpenBucket call) {
+  static Bucket made(Bucket saved, OpenBucket call, Optional<Bucket> original) throws IOException {
     boolean same = call.name().equals(saved.name());
     var bucket =
         new Bucket(
@@ -102,13 +119,8 @@ record RestoredBuckets(IndexNode index) {
             same ? saved.created() : Instant.ofEpochMilli(call.millis()),
             saved.configuration(),
             1);
-    return same
-        ? bucket
-        : bucket
-            .withPolicy(Optional.empty())
-            .withLifecycle(Optional.empty())
-            .withDocument(EventDocuments.NOTIFICATION, Optional.empty())
-            .withDocument(EventDocuments.REPLICATION, Optional.empty());
+    var resting = bucket.withLifecycle(saved.lifecycle().map(LifecycleConfiguration::disabled));
+    return same ? resting : BucketCopy.of(resting, saved, original);
   }
 
   KeyStates keys() {
