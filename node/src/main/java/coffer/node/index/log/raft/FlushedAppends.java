@@ -16,6 +16,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.util.function.CheckedSupplier;
 
 /**
  * Appends entries to one follower's log, and acknowledges only what is flushed. Thread-safe.
@@ -75,6 +76,16 @@ final class FlushedAppends {
     }
   }
 
+  /** Makes a call that changes the follower's members, while it gets no entries. */
+  <T> T exclusively(CheckedSupplier<T, IOException> call) throws IOException {
+    lock();
+    try {
+      return call.get();
+    } finally {
+      enqueuing.unlock();
+    }
+  }
+
   /**
    * Ratis hangs while it stores a new term on a frozen disk, and threads must not pile up behind.
    */
@@ -100,7 +111,8 @@ final class FlushedAppends {
             lastIntactIndex(log),
             conflict.map(entry -> entry.getIndex() - 1).orElse(Long.MAX_VALUE));
     var reply =
-        server.appendEntriesAsync(
+        RepeatedAppend.append(
+            server,
             request.getLeaderCommit() <= intact
                 ? request
                 : request.toBuilder().setLeaderCommit(intact).build());

@@ -33,6 +33,7 @@ final class GatedServer {
   private final Map<RaftGroupId, LogGroup> groups = new HashMap<>();
   private final Map<RaftGroupId, PausedLeader> leaders = new HashMap<>();
   private final Map<RaftGroupId, FlushedAppends> appends = new ConcurrentHashMap<>();
+  private final Map<RaftGroupId, LateNotification> notifications = new ConcurrentHashMap<>();
   private final Map<Path, VotedTerm> votedTerms = new ConcurrentHashMap<>();
   private final PeerAddresses addresses;
 
@@ -69,8 +70,12 @@ final class GatedServer {
           }
           if (message instanceof InstallSnapshotRequestProto snapshot) {
             var id = RaftGroupId.valueOf(snapshot.getServerRequest().getRaftGroupId().getId());
-            return server.installSnapshot(
-                LateNotification.withoutOldMembers(snapshot, server.getDivision(id)));
+            var division = server.getDivision(id);
+            return appends(division)
+                .exclusively(
+                    () ->
+                        server.installSnapshot(
+                            notifications(id).withoutOldMembers(snapshot, division)));
           }
           try {
             return message instanceof AppendEntriesRequestProto entries
@@ -110,13 +115,20 @@ final class GatedServer {
     var request = entries.getServerRequest();
     var id = RaftGroupId.valueOf(request.getRaftGroupId().getId());
     var division = server.getDivision(id);
-    var log = ((RatisStateMachine) division.getStateMachine()).log();
-    var appended =
-        appends
-            .computeIfAbsent(id, _ -> new FlushedAppends(log::writable))
-            .append(server, division.getRaftLog(), entries);
+    notifications(id).noteChanges(entries);
+    var appended = appends(division).append(server, division.getRaftLog(), entries);
     leader(request).heard(sender(request));
     return appended;
+  }
+
+  private FlushedAppends appends(RaftServer.Division division) {
+    var log = ((RatisStateMachine) division.getStateMachine()).log();
+    return appends.computeIfAbsent(
+        division.getMemberId().getGroupId(), _ -> new FlushedAppends(log::writable));
+  }
+
+  private LateNotification notifications(RaftGroupId group) {
+    return notifications.computeIfAbsent(group, _ -> new LateNotification());
   }
 
   private boolean admits(RequestVoteRequestProto vote) throws IOException {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.clients.FreePorts;
 import coffer.node.index.log.LogDisk;
 import coffer.node.index.log.ReplicatedLogs;
 import coffer.node.index.log.TestCluster;
@@ -26,7 +27,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.protocol.ClientId;
@@ -134,6 +138,44 @@ final class FlushedAppendsTest {
     // Replies to deposed leaders wait for the log to grow to their length again.
     send(terms.size(), terms.size() + 50).join();
     assertEquals(0, replies.stream().filter(reply -> !reply.join()).count());
+  }
+
+  @Test
+  void repeatedBatchLeavesLaterVotersAndIsAcknowledged() throws Exception {
+    assertEquals(2, votersAfterRepeatedBatch());
+
+    elect(1);
+    assertTrue(send(1, 1).join());
+    assertEquals(-1, follower.getDivision(GROUP).getRaftConf().getLogEntryIndex());
+  }
+
+  /** If this fails with a later Ratis, {@link RepeatedAppend} may no longer be needed. */
+  @Test
+  void ratisAloneForgetsTheVotersAfterARepeatedBatch() throws Exception {
+    follower = disk.server();
+    assertEquals(-1, votersAfterRepeatedBatch());
+  }
+
+  /** Changes the voters in entry 2, repeats entry 1, and returns the entry of the voters. */
+  private long votersAfterRepeatedBatch() throws Exception {
+    assertTrue(send(0, 1).join());
+    terms.add(1L);
+    var voter =
+        RaftPeerProto.newBuilder()
+            .setId(ByteString.copyFromUtf8("leader1"))
+            .setAddress("127.0.0.1:" + FreePorts.one())
+            .setStartupRole(RaftPeerRole.FOLLOWER);
+    var change = request(2, 2);
+    change
+        .getEntriesBuilder(0)
+        .setConfigurationEntry(RaftConfigurationProto.newBuilder().addPeers(voter));
+    follower.appendEntriesAsync(change.build()).join();
+
+    var reply = follower.appendEntriesAsync(request(1, 1).setLeaderCommit(0).build()).join();
+    assertEquals(AppendResult.SUCCESS, reply.getResult());
+    assertEquals(List.of(1L, 2L), List.of(reply.getMatchIndex(), reply.getNextIndex()));
+    assertFalse(reply.getIsHearbeat());
+    return follower.getDivision(GROUP).getRaftConf().getLogEntryIndex();
   }
 
   /** Flushes entries 0 to 5, hangs in the flush of 6, and has a new leader replace 2 and 3. */

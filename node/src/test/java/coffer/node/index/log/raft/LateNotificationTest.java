@@ -46,6 +46,23 @@ final class LateNotificationTest {
     }
   }
 
+  @Test
+  void replicaKeepsTheLaterVotersOfOneLeader(@TempDir Path folder) throws Exception {
+    var newcomer = TestCluster.newcomer(folder);
+    try (var logs = newcomer.logs()) {
+      var server = LogDisk.under(logs).server();
+      var addresses = new PeerAddresses(newcomer.transport().locations());
+      var replica = new GatedServer(Map.of("g", newcomer.group()), addresses).around(server);
+      replica.installSnapshot(notification(server, "first", 10, 245));
+      replica.installSnapshot(notification(server, "first", 10, 230));
+      assertEquals(245, server.getDivision(GROUP).getRaftConf().getLogEntryIndex());
+
+      // The change was never committed, and the next leader does not have it.
+      replica.installSnapshot(notification(server, "next", 11, 240));
+      assertEquals(240, server.getDivision(GROUP).getRaftConf().getLogEntryIndex());
+    }
+  }
+
   /** A notification in which its leader is the only voter. */
   private static InstallSnapshotRequestProto notification(
       RaftServer to, String leader, long term, long index) throws IOException {
