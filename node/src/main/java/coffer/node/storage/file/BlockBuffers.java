@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentLinkedDeque;
  * as threads have ever used one at the same time.
  */
 final class BlockBuffers {
-  /** Covers the blocks of all usual disks. */
+  /** Covers the blocks of all usual disks. Larger ones get no direct writes. */
   static final int BLOCK_BYTES = 4096;
 
   /** The last one used first, since a core's cache may still have it. */

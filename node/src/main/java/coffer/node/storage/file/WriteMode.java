@@ -3,6 +3,7 @@ package coffer.node.storage.file;
 import coffer.node.storage.BlobStore;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -26,6 +27,16 @@ public enum WriteMode {
   WriteMode(int blockBytes, int pieceBytes) {
     this.blockBytes = blockBytes;
     this.pieceBytes = pieceBytes;
+  }
+
+  /**
+   * Whether {@link #DIRECT} can work in a folder. The JDK wants addresses, lengths and positions in
+   * multiples of the file system's block, which is larger on ZFS, NFS and some XFS. A trial cannot
+   * tell, since its buffer may be aligned by chance.
+   */
+  static boolean fitsBlocksOf(Path folder) throws IOException {
+    long blockBytes = Files.getFileStore(folder).getBlockSize();
+    return blockBytes > 0 && BlockBuffers.BLOCK_BYTES % blockBytes == 0;
   }
 
   FileChannel open(Path path) throws IOException {

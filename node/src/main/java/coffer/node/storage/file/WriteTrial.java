@@ -25,7 +25,7 @@ public final class WriteTrial {
   private static final String RESULT = "write-mode";
   private static final String FILE = "write-trial";
   private static final int BYTES = 2 << 20;
-  private static final int ALIGNED_BYTES = 4096;
+  private static final int ALIGNED_BYTES = BlockBuffers.BLOCK_BYTES;
   private static final long NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(2_000);
 
   /** Direct writes are chosen once they have kept up in so many pairs of writes. */
@@ -49,6 +49,9 @@ public final class WriteTrial {
   public static WriteMode of(Path folder) {
     var result = folder.resolve(RESULT);
     try {
+      if (!WriteMode.fitsBlocksOf(folder)) {
+        return WriteMode.CACHED;
+      }
       if (Files.exists(result)) {
         var known = Files.readString(result).strip();
         return known.equals(word(WriteMode.DIRECT)) && takesDirectWrites(folder.resolve(FILE))
