@@ -116,7 +116,11 @@ public record FolderPlace(Path root) implements BackupPlace {
 
   @Override
   public void delete(String name) throws IOException {
-    Files.deleteIfExists(root.resolve(name));
+    var file = root.resolve(name);
+    if (Files.deleteIfExists(file)) {
+      // Otherwise a power cut could bring back a manifest, and not the files that it names.
+      DurableFile.forceFolder(file.toAbsolutePath().resolveSibling(""));
+    }
   }
 
   @Override

@@ -125,6 +125,7 @@ record MirrorFolder(Path drive, String id, boolean isDataFolder) {
       if (file.getFileName().toString().startsWith("audit") && Files.isRegularFile(file)) {
         DurableFile.createFolders(aside);
         Files.move(file, aside.resolve(file.getFileName()));
+        DurableFile.forceFolder(aside);
       }
     }
   }

@@ -244,6 +244,7 @@ final class UploadFolder {
   boolean delete(String uploadId) throws IOException {
     try (var folder = enter(uploadId)) {
       Files.deleteIfExists(folder.entry(HEAD));
+      folder.force();
       try (var files = Files.newDirectoryStream(folder.itself())) {
         for (var file : files) {
           Files.deleteIfExists(file);
