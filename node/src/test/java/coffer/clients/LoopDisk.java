@@ -18,40 +18,80 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
-/** An ext4 file system in a file, mounted over a loop device. Needs root. */
+/** A file system in a file, mounted over a loop device. Needs root. */
 final class LoopDisk implements AutoCloseable {
-  /** {@code EXT4_IOC_SHUTDOWN}, and its flag to leave the journal as the disk has it. */
+  /**
+   * {@code EXT4_IOC_SHUTDOWN}, which XFS shares, and its flag to leave the journal as the disk has
+   * it.
+   */
   private static final long SHUTDOWN = 0x8004587dL;
 
   private static final int NO_LOG_FLUSH = 2;
+  private static final int UNMOUNT_ATTEMPTS = 30;
+
+  /** A file system, with the command that makes it. */
+  enum Format {
+    EXT4("mkfs.ext4 -q -F"),
+    XFS("mkfs.xfs -q -f"),
+    XFS_16_KIB_BLOCKS("mkfs.xfs -q -f -b size=16384"),
+    BTRFS("mkfs.btrfs -q -f");
+
+    private final String command;
+
+    Format(String command) {
+      this.command = command;
+    }
+  }
 
   private final Path image;
   private final Path folder;
 
-  private LoopDisk(Path image, Path folder) {
+  /** The disk that holds the image, and whose power is cut in its place: Btrfs has no shutdown. */
+  private final Optional<LoopDisk> outer;
+
+  private LoopDisk(Path image, Path folder, Optional<LoopDisk> outer) {
+    this.outer = outer;
     this.image = image;
     this.folder = folder;
   }
 
-  /** Skips the test, saying so, where this machine does not let us. */
   static LoopDisk make(long bytes) throws IOException {
-    var image = Files.createTempFile("coffer-disk", ".ext4");
+    return make(Format.EXT4, bytes);
+  }
+
+  /** Skips the test, saying so, where this machine does not let us. */
+  static LoopDisk make(Format format, long bytes) throws IOException {
+    var outer = format == Format.BTRFS ? Optional.of(make(2 * bytes)) : Optional.<LoopDisk>empty();
+    var image =
+        outer.isPresent()
+            ? outer.get().folder.resolve("image")
+            : Files.createTempFile("coffer-disk", ".image");
     var folder = Files.createTempDirectory("coffer-disk");
     try (var file = new RandomAccessFile(image.toFile(), "rw")) {
       file.setLength(bytes);
     }
-    var disk = new LoopDisk(image, folder);
+    var disk = new LoopDisk(image, folder, outer);
     try {
-      run("mkfs.ext4", "-q", "-F", image.toString());
+      run(
+          Stream.concat(Stream.of(format.command.split(" ")), Stream.of(image.toString()))
+              .toArray(String[]::new));
       disk.mount();
     } catch (IOException refused) {
       Files.deleteIfExists(image);
       Files.deleteIfExists(folder);
-      System.err.println("NOT TESTED, since loop devices cannot be used here: " + refused);
-      Assumptions.abort("NOT TESTED: needs root and loop devices: " + refused.getMessage());
+      if (outer.isPresent()) {
+        outer.get().close();
+      }
+      System.err.println("NOT TESTED, since " + format + " cannot be mounted here: " + refused);
+      Assumptions.abort(
+          "NOT TESTED: needs root, loop devices and " + format + ": " + refused.getMessage());
     }
     return disk;
   }
@@ -84,6 +124,10 @@ final class LoopDisk implements AutoCloseable {
   /** From here on nothing reaches the disk, and what was not synced is lost. */
   @SuppressWarnings("restricted") // the JDK has no ioctl of its own
   void cutPower() throws Throwable {
+    if (outer.isPresent()) {
+      outer.get().cutPower();
+      return;
+    }
     var linker = Linker.nativeLinker();
     var open =
         linker.downcallHandle(
@@ -118,8 +162,31 @@ final class LoopDisk implements AutoCloseable {
 
   /** After every process that used it has ended. */
   void remount() throws IOException {
-    run("umount", folder.toString());
+    unmount();
+    if (outer.isPresent()) {
+      outer.get().remount();
+    }
     mount();
+  }
+
+  /** The loop device of an image on this disk lets it go a moment after its own unmount. */
+  private void unmount() throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        run("umount", folder.toString());
+        return;
+      } catch (IOException busy) {
+        if (attempt == UNMOUNT_ATTEMPTS) {
+          throw busy;
+        }
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
+      }
+    }
+  }
+
+  /** Makes everything durable, as some quiet time would. */
+  void flush() throws IOException {
+    run("sync", "-f", folder.toString());
   }
 
   /** After every process that wrote to it has ended. */
@@ -173,8 +240,12 @@ final class LoopDisk implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    run("umount", folder.toString());
+    unmount();
     Files.delete(folder);
-    Files.delete(image);
+    if (outer.isPresent()) {
+      outer.get().close();
+    } else {
+      Files.delete(image);
+    }
   }
 }

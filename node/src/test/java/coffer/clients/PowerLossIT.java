@@ -1,19 +1,36 @@
 package coffer.clients;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.clients.LoopDisk.Format;
+import coffer.node.index.log.file.LogFiles;
+import coffer.node.index.log.file.SegmentFile;
+import coffer.node.index.log.raft.RaftFolder;
+import coffer.node.storage.file.WriteMode;
+import coffer.node.storage.file.WriteTrial;
+import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.sync.RequestBody;
 
 /**
  * The power fails under load: the disk keeps what was synced and nothing else. What was
- * acknowledged is there byte for byte. {@code -Dcoffer.power.rounds=N} makes a longer run of it.
+ * acknowledged is there byte for byte. {@code -Dcoffer.power.rounds=N} makes a longer run of it,
+ * and {@code -Dcoffer.long} takes every file system, also under a cluster of one node.
  */
 @Tag("slow")
 final class PowerLossIT {
@@ -24,11 +41,79 @@ final class PowerLossIT {
 
   private static final long SEED = Long.getLong("coffer.power.seed", System.nanoTime());
 
+  private static final boolean LONG = Boolean.getBoolean("coffer.long");
+
+  static Stream<Arguments> stores() {
+    return LONG
+        ? Stream.of(Format.values())
+            .flatMap(format -> Stream.of(Arguments.of(format, false), Arguments.of(format, true)))
+        : Stream.of(Arguments.of(Format.EXT4, false));
+  }
+
+  static Stream<Format> formats() {
+    return LONG ? Stream.of(Format.values()) : Stream.of(Format.BTRFS);
+  }
+
+  private static String[] cluster() throws IOException {
+    return new String[] {"--cluster-host=127.0.0.1", "--cluster-port=" + FreePorts.inARow(3)};
+  }
+
+  /** A start is an election, at which Ratis renames a segment and replaces the file of its vote. */
+  @ParameterizedTest
+  @MethodSource("formats")
+  void firstStartAndElectionSurvivePowerLoss(Format format) throws Throwable {
+    var large = new byte[3_000_000];
+    new Random(SEED).nextBytes(large);
+    try (var disk = LoopDisk.make(format, 3L << 30);
+        var server = StartedServer.embeddedIn(disk.folder().resolve("data"), cluster());
+        var s3 = server.s3()) {
+      s3.createBucket(b -> b.bucket("power"));
+      s3.putObject(b -> b.bucket("power").key("before"), RequestBody.fromBytes(large));
+      server.stop();
+      disk.flush();
+      server.startAgainAsProcess();
+      s3.putObject(b -> b.bucket("power").key("after"), RequestBody.fromBytes(large));
+      var before = namesAndVotes(server.data());
+      disk.cutPower();
+      server.kill();
+      disk.remount();
+      assertEquals(before, namesAndVotes(server.data()));
+
+      server.startAgainEmbedded();
+      for (var key : List.of("before", "after")) {
+        assertArrayEquals(
+            large, s3.getObjectAsBytes(b -> b.bucket("power").key(key)).asByteArray());
+      }
+    }
+  }
+
+  /** Of the region's log. A start would repair both, and so hide that they were not durable. */
+  private static List<Object> namesAndVotes(Path data) throws IOException {
+    var log = new RaftFolder(data.resolve("raft")).log(RaftFolder.groupId("region"));
+    return List.of(
+        SegmentFile.named(log),
+        LogFiles.readVote(log),
+        HexFormat.of().formatHex(Files.readAllBytes(log.resolve("raft-meta.conf"))));
+  }
+
+  /** One buffer in four is aligned to such blocks by chance, and would pass the trial. */
   @Test
-  void acknowledgedWritesSurvivePowerLoss() throws Throwable {
+  void noFirstStartChoosesDirectWritesForLargeBlocks() throws IOException {
+    try (var disk = LoopDisk.make(Format.XFS_16_KIB_BLOCKS, 1L << 30)) {
+      for (int start = 0; start < 40; start++) {
+        var folder = Files.createDirectory(disk.folder().resolve("chunks-" + start));
+        assertEquals(WriteMode.CACHED, WriteTrial.of(folder));
+      }
+    }
+  }
+
+  @ParameterizedTest(name = "{0}, cluster: {1}")
+  @MethodSource("stores")
+  void acknowledgedWritesSurvivePowerLoss(Format format, boolean cluster) throws Throwable {
     var random = new Random(SEED);
-    try (var disk = LoopDisk.make(3L << 30)) {
-      var server = StartedServer.startIn(disk.folder().resolve("data"));
+    try (var disk = LoopDisk.make(format, 3L << 30)) {
+      var server =
+          StartedServer.startIn(disk.folder().resolve("data"), cluster ? cluster() : new String[0]);
       try (var s3 = server.s3();
           var kms = server.kms()) {
         // Cut at once: what the first start made must not change its identity later.
@@ -61,7 +146,8 @@ final class PowerLossIT {
         workload.verify(s3);
         assertEquals(arn, keyOf(s3, bucket));
         assertTrue(workload.acknowledged() > ROUNDS, workload.acknowledged() + " calls");
-        System.out.println("power: " + workload.acknowledged() + " calls, " + ROUNDS + " cuts");
+        System.out.println(
+            "power, " + format + ": " + workload.acknowledged() + " calls, " + ROUNDS + " cuts");
       } catch (SdkException failed) {
         throw new AssertionError("seed " + SEED + "\n" + server.log(), failed);
       } finally {

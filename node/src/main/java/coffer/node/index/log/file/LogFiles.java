@@ -31,7 +31,8 @@ import org.slf4j.LoggerFactory;
  *   <li>an incomplete entry after the last acknowledged one, as a power cut leaves it, is
  *       truncated,
  *   <li>so are entries beyond the last one in a segment's name. Ratis truncates a segment and
- *       renames it without a flush, so a power cut can bring them back.
+ *       renames it without a flush, so a power cut can bring them back,
+ *   <li>{@link LostRenames} are repeated.
  * </ul>
  *
  * <p>The folder {@code <group's UUID>/current}: {@link SegmentFile}s, {@code raft-meta} with the
@@ -54,6 +55,7 @@ public final class LogFiles {
   public static void check(Path group, LogPosition durable, LogPosition acknowledged)
       throws IOException {
     requireInodes(group.resolve("current"));
+    LostRenames.repeat(group.resolve("current"), durable);
     var last = LogPosition.NONE;
     var next = -1L;
     var segments = SegmentFile.in(group.resolve("current"));
@@ -82,6 +84,10 @@ public final class LogFiles {
       var found = readable(segment.path(), file -> LogSegment.readUpTo(file, segment.first(), end));
       if (found.damagedAt() >= 0 || !segment.open()) {
         mend(segment, found, required);
+      }
+      if (segment.open() && found.entries() > 0 && !segment.equals(segments.getLast())) {
+        throw new DamagedLogException(
+            "the segment after " + segment.path() + " does not continue it");
       }
       last = found.entries() == 0 ? last : found.last();
       next = segment.first() + found.entries();

@@ -52,6 +52,14 @@ final class RatisInternals {
     }
   }
 
+  static void set(Field field, Object owner, Object value) {
+    try {
+      field.set(owner, value);
+    } catch (IllegalAccessException e) {
+      throw unsupported(e);
+    }
+  }
+
   static void call(Method method, Object owner, Object... arguments) {
     try {
       method.invoke(owner, arguments);

@@ -60,6 +60,7 @@ final class RatisStateMachine extends BaseStateMachine {
   private final SnapshotInstall snapshots;
   private volatile @Nullable RaftServer server;
   private volatile @Nullable RaftGroupId group;
+  private volatile @Nullable FolderFlushes flushes;
 
   /**
    * Set for good by the first entry that could not be applied, since later ones must not be either.
@@ -89,6 +90,13 @@ final class RatisStateMachine extends BaseStateMachine {
     group = groupId;
     startAtDurable();
     getLifeCycle().startAndTransition(() -> {});
+    flushes = FolderFlushes.open(raftServer.getDivision(groupId), storage);
+  }
+
+  @Override
+  public DataApi data() {
+    var opened = flushes;
+    return opened == null ? DataApi.DEFAULT : opened;
   }
 
   /** Ratis calls this before it closes the log, at a stop and after a failure. */
@@ -247,6 +255,10 @@ final class RatisStateMachine extends BaseStateMachine {
   public void notifyConfigurationChanged(
       long term, long index, RaftConfigurationProto configuration) {
     LOG.debug("{}: configuration {} is in use", getId(), index);
+    var opened = flushes;
+    if (opened != null) {
+      opened.votersWritten();
+    }
   }
 
   /** Ratis neither answers pending requests nor accepts further ones after this. */

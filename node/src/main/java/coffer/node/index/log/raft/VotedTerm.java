@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * entry of that term. So a start raises the term to the copy's, which Raft allows at any time.
  *
  * <p>The copy is a lower bound, and may be missing. Like a watermark, it is flushed in the
- * background: a second fsync for each vote would make elections fail on slow disks.
+ * background: a further fsync for each vote would make elections fail on slow disks.
  */
 final class VotedTerm {
   private static final Logger LOG = LoggerFactory.getLogger(VotedTerm.class);
