@@ -121,9 +121,9 @@ class ThroughProxy(unittest.TestCase):
         with self.assertRaisesRegex(ClientError, "secure connection"):
             self.plain.get_object(**self.object, **key)
 
-    def test_status_and_metrics_are_blocked(self):
+    def test_status_and_metrics_need_authentication(self):
         pages = ("status", "metrics", "status?a=b", "ready")
-        self.assertEqual([send(f"{SECURE}/-/{page}", OFFICE).status for page in pages], [403, 403, 403, 200])
+        self.assertEqual([send(f"{SECURE}/-/{page}", OFFICE).status for page in pages], [401, 401, 401, 200])
 
     def test_tls_only_policy(self):
         self.deny_reads({"Bool": {"aws:SecureTransport": "false"}})

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 
 /**
  * The pages for monitoring. Probes are public and answer with a word or two. Status and metrics
- * name drives, targets and buckets, so they can require authentication.
+ * name drives, targets and buckets, so other machines must authenticate for them.
  *
  * @param ready whether this node can serve requests now
  * @param status the state of the cluster as JSON
@@ -78,7 +78,7 @@ record HealthEndpoint(
 
   private CompletionStage<S3Response> guarded(
       S3Request request, String action, Supplier<CompletionStage<S3Response>> page) {
-    if (!monitoring.requiresAuthentication()) {
+    if (!monitoring.requiresAuthentication(request)) {
       return page.get();
     }
     return completedFuture(request)

@@ -1,5 +1,6 @@
 package coffer.http;
 
+import coffer.http.wire.S3Request;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -13,9 +14,22 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record Monitoring(
-    boolean requiresAuthentication,
-    Optional<String> token,
-    Function<Probe, CompletionStage<Boolean>> store) {
+    OpenTo openTo, Optional<String> token, Function<Probe, CompletionStage<Boolean>> store) {
+  /** Who may read status and metrics without authentication. */
+  public enum OpenTo {
+    NOBODY,
+    THIS_MACHINE,
+    EVERYBODY
+  }
+
+  boolean requiresAuthentication(S3Request request) {
+    return switch (openTo) {
+      case NOBODY -> true;
+      case THIS_MACHINE -> !request.isFromThisMachine();
+      case EVERYBODY -> false;
+    };
+  }
+
   /** A question about the general purpose buckets of all nodes. */
   public enum Probe {
     READABLE,
@@ -26,6 +40,6 @@ public record Monitoring(
 
   @Override
   public String toString() {
-    return "Monitoring[" + requiresAuthentication + "]";
+    return "Monitoring[" + openTo + "]";
   }
 }

@@ -40,7 +40,10 @@ record GatewayParts(
   Gateway gateway(Gateway.Settings settings) {
     return gateway(
         settings,
-        new Monitoring(false, Optional.empty(), _ -> CompletableFuture.completedFuture(true)));
+        new Monitoring(
+            Monitoring.OpenTo.EVERYBODY,
+            Optional.empty(),
+            _ -> CompletableFuture.completedFuture(true)));
   }
 
   Gateway gateway(Gateway.Settings settings, Monitoring monitoring) {

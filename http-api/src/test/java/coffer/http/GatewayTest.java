@@ -70,7 +70,7 @@ final class GatewayTest {
   private final Set<Probe> granted = EnumSet.allOf(Probe.class);
   private Monitoring monitoring =
       new Monitoring(
-          false,
+          Monitoring.OpenTo.EVERYBODY,
           Optional.empty(),
           probe -> CompletableFuture.completedFuture(granted.contains(probe)));
 
@@ -553,7 +553,8 @@ final class GatewayTest {
 
   @Test
   void statusAndMetricsCanRequireAuthentication() {
-    monitoring = new Monitoring(true, Optional.of("the-token"), monitoring.store());
+    monitoring =
+        new Monitoring(Monitoring.OpenTo.NOBODY, Optional.of("the-token"), monitoring.store());
     for (var page : List.of("/-/status", "/-/metrics")) {
       var refusal = send(gateway(false), "HEAD", page, new HashMap<>(), NOTHING);
       assertEquals(401, refusal.status());
@@ -574,7 +575,7 @@ final class GatewayTest {
     for (var probe : List.of("/-/live", "/-/ready", "/minio/health/cluster")) {
       assertEquals(200, unsigned(probe));
     }
-    monitoring = new Monitoring(true, Optional.empty(), monitoring.store());
+    monitoring = new Monitoring(Monitoring.OpenTo.NOBODY, Optional.empty(), monitoring.store());
     assertEquals(401, unsigned("/-/metrics", "Bearer "));
   }
 

@@ -83,7 +83,7 @@ public enum Leniency {
       "Reading or writing an SSE-KMS or DSSE-KMS object without TLS",
       "It is allowed.",
       "`400 InvalidArgument`. As with SSE-C, Coffer exempts clients at a loopback address, unless a"
-          + " trusted proxy forwards their requests."),
+          + " proxy forwards their requests."),
 
   KMS_WITHOUT_SIGV4(
       Area.ENCRYPTION,

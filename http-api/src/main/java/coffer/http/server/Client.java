@@ -1,5 +1,6 @@
 package coffer.http.server;
 
+import coffer.http.wire.Connection.Route;
 import java.util.Optional;
 
 /**
@@ -7,6 +8,5 @@ import java.util.Optional;
  *
  * @param address an IP address, or {@value Hop#UNKNOWN}
  * @param tlsVersion for example {@code 1.3}; empty without TLS, and if a proxy does not tell it
- * @param forwarded whether this is the word of a trusted proxy, and not the connection's own end
  */
-record Client(String address, boolean tls, Optional<String> tlsVersion, boolean forwarded) {}
+record Client(String address, boolean tls, Optional<String> tlsVersion, Route route) {}

@@ -211,7 +211,7 @@ final class ConnectionRegistry {
      * This connection as a request sees it that a proxy has passed on. The next one may be another
      * client's, so an anonymous request does not inherit the standing of a signed one.
      */
-    Connection forwarded() {
+    Connection by(Route route) {
       return new Connection() {
         @Override
         public void admit(Principal caller) {
@@ -242,8 +242,8 @@ final class ConnectionRegistry {
         }
 
         @Override
-        public boolean isForwarded() {
-          return true;
+        public Route route() {
+          return route;
         }
       };
     }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The hops in {@code X-Forwarded-For} and {@code X-Forwarded-Proto}, or in {@code Forwarded} (RFC
@@ -15,7 +16,43 @@ import java.util.stream.IntStream;
  * first, and pass on a client's own {@code Forwarded} untouched.
  */
 final class ForwardingHeaders {
+  private static final String PROTO = "proto=";
+
+  /** Headers that only a proxy adds. */
+  private static final List<String> TRACES =
+      List.of(
+          "x-forwarded-for",
+          "x-forwarded-proto",
+          "forwarded",
+          "via",
+          "x-real-ip",
+          "x-forwarded-host",
+          "x-forwarded-port",
+          "x-forwarded-server",
+          "x-forwarded-tls-version");
+
   private ForwardingHeaders() {}
+
+  /** Whether the request says that it has passed a proxy. */
+  static boolean arePresent(Headers headers) {
+    for (var name : TRACES) {
+      if (headers.has(name)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** For each protocol that the headers name, in either form, whether it is HTTPS. */
+  static List<Boolean> protocols(Headers headers) {
+    return Stream.concat(
+            elements(headers, "x-forwarded-proto").stream().map(ForwardingHeaders::isHttps),
+            elements(headers, "forwarded").stream()
+                .flatMap(element -> lastFirst(element, ';').stream())
+                .filter(pair -> pair.regionMatches(true, 0, PROTO, 0, PROTO.length()))
+                .map(pair -> isHttps(unquoted(pair.substring(PROTO.length())))))
+        .toList();
+  }
 
   /** Lazy, since a client can put thousands of hops before those that count. */
   static Iterator<Hop> nearestFirst(Headers headers) {

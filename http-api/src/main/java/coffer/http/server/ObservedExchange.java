@@ -1,5 +1,6 @@
 package coffer.http.server;
 
+import coffer.http.wire.Connection.Route;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
 import coffer.kms.stage.RequestScope;
@@ -73,7 +74,7 @@ final class ObservedExchange {
   }
 
   private Optional<String> cipherSuite() {
-    return request.tls() && !request.connection().isForwarded()
+    return request.tls() && request.connection().route() != Route.FORWARDED
         ? http.getAttribute(AttributeKeys.sslSession)
             .map(session -> session.getSession().getCipherSuite())
         : Optional.empty();

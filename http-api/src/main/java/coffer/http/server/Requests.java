@@ -3,6 +3,7 @@ package coffer.http.server;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.http.wire.Addressing;
+import coffer.http.wire.Connection.Route;
 import coffer.http.wire.Entity;
 import coffer.http.wire.Headers;
 import coffer.http.wire.Query;
@@ -75,7 +76,7 @@ final class Requests {
         client.address(),
         client.tls(),
         requestId,
-        client.forwarded() ? connection.forwarded() : connection,
+        client.route() == Route.DIRECT ? connection : connection.by(client.route()),
         client.tlsVersion(),
         facts,
         Optional.empty(),
@@ -127,7 +128,7 @@ final class Requests {
         client.address(),
         client.tls(),
         requestId,
-        client.forwarded() ? connection.forwarded() : connection,
+        client.route() == Route.DIRECT ? connection : connection.by(client.route()),
         client.tlsVersion(),
         facts,
         Optional.empty(),
@@ -140,7 +141,7 @@ final class Requests {
     var version = tls ? tlsVersion(request) : Optional.<String>empty();
     return settings
         .proxies()
-        .client(new Client(connection.address(), tls, version, false), headers);
+        .client(new Client(connection.address(), tls, version, Route.DIRECT), headers);
   }
 
   /** The TLS version, for example {@code 1.3} for {@code TLSv1.3}. */

@@ -1,5 +1,6 @@
 package coffer.http.server;
 
+import coffer.http.wire.Connection.Route;
 import coffer.http.wire.Headers;
 import coffer.policy.Cidr;
 import java.util.List;
@@ -10,6 +11,9 @@ import java.util.regex.Pattern;
  * The reverse proxies whose word on a request's client is believed. Each proxy appends its peer to
  * what it was sent, so the hops are read from the last one back, up to the first that is not a
  * trusted proxy: whatever stands before that, the client wrote itself.
+ *
+ * <p>A header that lowers the trust in a request is believed from anybody, since a forger gains
+ * nothing by it, and a proxy that the operator has not listed still tells the truth.
  */
 public record TrustedProxies(List<Cidr> blocks) {
   public static final TrustedProxies NONE = new TrustedProxies(List.of());
@@ -39,12 +43,14 @@ public record TrustedProxies(List<Cidr> blocks) {
    * @param peer the other end of the connection
    */
   Client client(Client peer, Headers headers) {
-    if (!trusts(peer.address())) {
+    if (!ForwardingHeaders.arePresent(headers)) {
       return peer;
     }
+    var protocols = ForwardingHeaders.protocols(headers);
+    boolean plain = protocols.contains(false);
     var hops = ForwardingHeaders.nearestFirst(headers);
-    if (!hops.hasNext()) {
-      return peer;
+    if (!trusts(peer.address()) || !hops.hasNext()) {
+      return lowered(peer, headers, plain, !plain && !protocols.isEmpty());
     }
     var address = peer.address();
     Hop hop;
@@ -52,8 +58,20 @@ public record TrustedProxies(List<Cidr> blocks) {
       hop = hops.next();
       address = hop.address().orElse(address);
     } while (hop.address().filter(this::trusts).isPresent() && hops.hasNext());
-    boolean tls = hop.secure().orElse(peer.tls());
-    return new Client(address, tls, tls ? tlsVersion(headers) : Optional.empty(), true);
+    boolean tls = !plain && hop.secure().orElse(peer.tls());
+    return new Client(address, tls, tls ? tlsVersion(headers) : Optional.empty(), Route.FORWARDED);
+  }
+
+  /** The peer, with no more than the headers leave of its TLS. Its address always stays. */
+  private static Client lowered(Client peer, Headers headers, boolean plain, boolean https) {
+    boolean tls = peer.tls() && !plain;
+    var claimed = tlsVersion(headers);
+    // The versions have the form 1 or 1.x, so their texts sort as their numbers do.
+    var version =
+        peer.tlsVersion()
+            .filter(_ -> tls)
+            .map(own -> claimed.filter(other -> other.compareTo(own) < 0).orElse(own));
+    return new Client(peer.address(), tls, version, https ? Route.RELAYED_HTTPS : Route.RELAYED);
   }
 
   private boolean trusts(String address) {

@@ -34,9 +34,20 @@ public interface Connection {
     return 0;
   }
 
-  /** Whether a trusted proxy has passed the request on, so that its client is not the peer. */
-  default boolean isForwarded() {
-    return false;
+  /** How a request has come from its client to this connection. */
+  enum Route {
+    /** Nothing says that the peer is not the client. */
+    DIRECT,
+    /** A trusted proxy has passed it on, and named its client. */
+    FORWARDED,
+    /** It has the headers of a proxy that is not believed, so its client may be anywhere. */
+    RELAYED,
+    /** As {@link #RELAYED}, and the headers name HTTPS as the only protocol. */
+    RELAYED_HTTPS
+  }
+
+  default Route route() {
+    return Route.DIRECT;
   }
 
   /**

@@ -1,7 +1,7 @@
 package coffer.http.wire;
 
 import coffer.leniency.Strictness;
-import java.net.InetAddress;
+import coffer.policy.Loopback;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -106,17 +106,24 @@ public record S3Request(
 
   /**
    * Whether the request has TLS, or needs none because it comes from this host: from a developer,
-   * or from a local proxy that terminates TLS and is not listed as trusted.
+   * or from a local proxy that is not listed as trusted and says that its client has used HTTPS.
    */
   public boolean isConfidential() {
-    if (tls) {
-      return true;
-    }
-    try {
-      return !connection.isForwarded() && InetAddress.ofLiteral(remoteAddress).isLoopbackAddress();
-    } catch (IllegalArgumentException unknown) {
-      return false;
-    }
+    return tls
+        || switch (connection.route()) {
+          case DIRECT, RELAYED_HTTPS -> Loopback.isHost(remoteAddress);
+          case FORWARDED, RELAYED -> false;
+        };
+  }
+
+  /**
+   * Whether everything says that the client runs on this machine. A proxy that adds no header still
+   * passes on the {@code Host} that its client has signed.
+   */
+  public boolean isFromThisMachine() {
+    return connection.route() == Connection.Route.DIRECT
+        && Loopback.isHost(remoteAddress)
+        && headers.all("host").stream().allMatch(Loopback::isHostHeader);
   }
 
   /** The name that path or host contain: that of the access point, if there is one. */

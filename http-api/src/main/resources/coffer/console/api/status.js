@@ -1,4 +1,4 @@
-/** The state of the cluster and the metrics of this node. They need a signature only if the operator says so. */
+/** The state of the cluster and the metrics of this node. On the node's own machine they may need no signature. */
 
 import {adminStatus, allowedActions, TIMEOUT_MILLIS} from './admin.js';
 import {perform, ServiceError, unreachable} from './request.js';
@@ -107,7 +107,7 @@ export function isClosed(error) {
 const GUARDED = new Set();
 
 /** Reads a page, with a signature once that has turned out to be needed. Fails with ServiceError. @param {string} path */
-async function answer(path) {
+export async function answer(path) {
   if (!GUARDED.has(path)) {
     try {
       return await unsigned(path);

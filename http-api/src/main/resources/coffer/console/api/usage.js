@@ -2,6 +2,7 @@
 
 import {Lazy} from './lazy.js';
 import {s3} from './s3.js';
+import {answer} from './status.js';
 import {all, parseXml, text} from './xml.js';
 
 /** @typedef {{objects: number, bytes: number, more: boolean}} Usage `more` if there are at least so many */
@@ -29,7 +30,7 @@ export function usages(changed) {
 async function metrics() {
   /** @type {Map<string, Usage>} */
   const usages = new Map();
-  const response = await fetch('/-/metrics').catch(() => undefined);
+  const response = await answer('/-/metrics').catch(() => undefined);
   const lines = response?.ok ? (await response.text()).split('\n') : [];
   for (const line of lines) {
     const found = /^coffer_bucket_(objects|bytes)\{bucket="([^"]+)"\} (\S+)/.exec(line);

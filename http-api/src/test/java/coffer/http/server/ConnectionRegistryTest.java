@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.http.server.ConnectionRegistry.TrackedConnection;
+import coffer.http.wire.Connection.Route;
 import coffer.policy.Principal;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -162,11 +163,11 @@ final class ConnectionRegistryTest {
   void anonymousClientsOfAProxyGetTheirShareWhoeverUsedThemBefore() {
     var shared = register(PLACES * 3 / 4 + 1);
     for (var place : shared) {
-      place.forwarded().admit(FIRST);
+      place.by(Route.FORWARDED).admit(FIRST);
       place.requestCompleted();
     }
-    shared.subList(0, PLACES * 3 / 4).forEach(place -> place.forwarded().admit(ANONYMOUS));
-    var last = shared.getLast().forwarded();
+    shared.subList(0, PLACES * 3 / 4).forEach(place -> place.by(Route.FORWARDED).admit(ANONYMOUS));
+    var last = shared.getLast().by(Route.FORWARDED);
     assertThrows(S3Exception.class, () -> last.admit(ANONYMOUS));
     last.admit(FIRST);
   }
@@ -305,7 +306,7 @@ final class ConnectionRegistryTest {
   @Test
   void connectionOfAProxyCountsForItsLatestAccount() {
     var shared = takeAll(FIRST);
-    shared.forEach(place -> place.forwarded().admit(SECOND));
+    shared.forEach(place -> place.by(Route.FORWARDED).admit(SECOND));
     assertEquals(List.of(), takeAll(SECOND));
     assertFalse(takeAll(FIRST).isEmpty());
   }

@@ -171,6 +171,33 @@ class HttpServerTest {
     assertEquals(Optional.of(""), request.query().first("acl"));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          127.0.0.1:9000 | Accept: */*                           | true  | true
+          b.s3.localhost | Accept: */*                           | true  | true
+          [::1]:9000     | Accept: */*                           | true  | true
+          s3.example.org | Accept: */*                           | true  | false
+          localhost      | X-Forwarded-Proto: https              | true  | false
+          localhost      | Forwarded: for=192.0.2.7;proto=https  | true  | false
+          localhost      | X-Forwarded-Proto: http               | false | false
+          localhost      | Forwarded: for=192.0.2.7              | false | false
+          localhost      | X-Forwarded-For: 192.0.2.7            | false | false
+          localhost      | X-Real-IP: 192.0.2.7                  | false | false
+          localhost      | Via: 1.1 proxy                        | false | false
+          """)
+  void localProxyThatIsNotListedLendsNoTrust(
+      String host, String header, boolean confidential, boolean local) throws Exception {
+    try (var client = new RawClient(server.port())) {
+      client.send("GET /b/k HTTP/1.1\r\nHost: " + host + "\r\n" + header + "\r\n\r\n").readHead();
+    }
+    var request = request();
+    assertEquals(confidential, request.isConfidential());
+    assertEquals(local, request.isFromThisMachine());
+  }
+
   @Test
   void headersArriveAsSent() throws Exception {
     exchange(

@@ -3,10 +3,12 @@ package coffer.http.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
+import coffer.http.wire.Connection.Route;
 import coffer.http.wire.Headers;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -22,9 +24,9 @@ final class TrustedProxiesTest {
               .map(block -> TrustedProxies.block(block).orElseThrow())
               .toList());
 
-  private static final Client PROXY = new Client("10.0.0.1", false, Optional.empty(), false);
+  private static final Client PROXY = new Client("10.0.0.1", false, Optional.empty(), Route.DIRECT);
   private static final Client PROXY_WITH_TLS =
-      new Client("10.0.0.1", true, Optional.of("1.3"), false);
+      new Client("10.0.0.1", true, Optional.of("1.3"), Route.DIRECT);
 
   /** Header lines between ampersands; {@code for} stands for {@code x-forwarded-for}. */
   private static Headers headers(String lines) {
@@ -62,7 +64,7 @@ final class TrustedProxiesTest {
           for: 192.0.2.256                                         | unknown   | false
           for: 192.0.2.7 & proto: https, http                      | 192.0.2.7 | false
           for: 192.0.2.7 & proto: https & proto: http              | 192.0.2.7 | false
-          for: 192.0.2.7 & proto: http, https                      | 192.0.2.7 | true
+          for: 192.0.2.7 & proto: http, https                      | 192.0.2.7 | false
           for: 192.0.2.7, 10.2.2.2 & proto: http, https            | 192.0.2.7 | false
           for: 192.0.2.7, 10.2.2.2 & proto: https                  | 192.0.2.7 | true
           proto: on                                                | 10.0.0.1  | false
@@ -72,7 +74,7 @@ final class TrustedProxiesTest {
           forwarded: proto=https                                   | 10.0.0.1  | true
           forwarded: for=192.0.2.7, proto=https                    | 10.0.0.1  | true
           forwarded: for=192.0.2.7;proto=https, for=203.0.113.9    | 203.0.113.9 | false
-          forwarded: for=192.0.2.7;proto=https & forwarded: for=10.2.2.2;proto=http | 192.0.2.7 | true
+          forwarded: for=192.0.2.7;proto=https & forwarded: for=10.2.2.2;proto=http | 192.0.2.7 | false
           forwarded: for=192.0.2.7;proto=http, for=10.2.2.2;proto=https | 192.0.2.7 | false
           forwarded: for=192.0.2.7;x=", for=203.0.113.9            | 203.0.113.9 | false
           forwarded: for=203.0.113.9;host="a\\",for=192.0.2.7;x=b" | 203.0.113.9 | false
@@ -85,20 +87,44 @@ final class TrustedProxiesTest {
           """)
   void clientIsTheLastHopThatIsNoProxy(String lines, String address, boolean tls) {
     assertEquals(
-        new Client(address, tls, Optional.empty(), true), PROXIES.client(PROXY, headers(lines)));
+        new Client(address, tls, Optional.empty(), Route.FORWARDED),
+        PROXIES.client(PROXY, headers(lines)));
   }
 
   @Test
   void otherPeersAreNotBelieved() {
     var claims = headers("for: 192.0.2.7 & proto: https & forwarded: for=192.0.2.7;proto=https");
-    var stranger = new Client("203.0.113.9", false, Optional.empty(), false);
-    assertSame(stranger, PROXIES.client(stranger, claims));
-    assertSame(PROXY, TrustedProxies.NONE.client(PROXY, claims));
+    var stranger = new Client("203.0.113.9", false, Optional.empty(), Route.DIRECT);
+    assertEquals(
+        new Client("203.0.113.9", false, Optional.empty(), Route.RELAYED_HTTPS),
+        PROXIES.client(stranger, claims));
+    assertSame(stranger, PROXIES.client(stranger, new Headers(Map.of())));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          proto: http                                  | ''  | RELAYED
+          proto: https, http                           | ''  | RELAYED
+          proto: https & forwarded: for=x;Proto="http" | ''  | RELAYED
+          for: 192.0.2.7                               | 1.3 | RELAYED
+          host: s3.example.org                         | 1.3 | RELAYED
+          forwarded: for=192.0.2.7;proto=https         | 1.3 | RELAYED_HTTPS
+          proto: https & tls-version: TLSv1            | 1   | RELAYED_HTTPS
+          proto: https & tls-version: TLSv1.4          | 1.3 | RELAYED_HTTPS
+          """)
+  void anybodyIsBelievedWhoLowersTheTrust(String lines, String version, Route route) {
+    var expected = Optional.of(version).filter(text -> !text.isEmpty());
+    assertEquals(
+        new Client("10.0.0.1", expected.isPresent(), expected, route),
+        TrustedProxies.NONE.client(PROXY_WITH_TLS, headers(lines)));
   }
 
   @Test
   void requestOfTheProxyItselfKeepsItsConnection() {
-    assertSame(PROXY_WITH_TLS, PROXIES.client(PROXY_WITH_TLS, headers("tls-version: TLSv1.2")));
+    assertSame(PROXY_WITH_TLS, PROXIES.client(PROXY_WITH_TLS, new Headers(Map.of())));
   }
 
   @ParameterizedTest

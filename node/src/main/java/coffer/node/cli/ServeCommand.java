@@ -2,6 +2,7 @@ package coffer.node.cli;
 
 import coffer.http.console.ConsoleRedirect;
 import coffer.leniency.Strictness;
+import coffer.node.admin.EndpointRoutes;
 import coffer.node.cli.folder.FolderRestore;
 import coffer.node.cluster.local.LocalCluster;
 import coffer.node.config.MirrorPaths;
@@ -13,6 +14,7 @@ import coffer.node.config.RootCredentials;
 import coffer.node.config.StartException;
 import coffer.node.start.Node;
 import coffer.node.start.NodeSupervisor;
+import coffer.policy.Loopback;
 import java.io.Console;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -75,7 +77,9 @@ public final class ServeCommand implements Runnable {
   private static List<String> readyLines(NodeSettings settings, Node.Started started) {
     var scheme = settings.tls() ? "https://" : "http://";
     var host = settings.clients().certificate().map(own -> own.host(settings.host()));
-    var url = scheme + host.orElse(settings.host()) + ":" + started.port();
+    var url =
+        host.map(name -> scheme + name + ":" + started.port())
+            .orElseGet(() -> EndpointRoutes.url(settings.withPort(started.port())));
     var lines = new ArrayList<String>();
     lines.add("coffer ready " + scheme + settings.host() + ":" + started.port());
     var folder = started.node().folder();
@@ -93,6 +97,11 @@ public final class ServeCommand implements Runnable {
         .rootCredentials()
         .ifPresent(kept -> lines.add("  set -a; . " + kept.file() + "; set +a"));
     started.authority().ifPresent(file -> lines.add("  export AWS_CA_BUNDLE=" + file));
+    if (started.authority().isPresent() && !Loopback.isHost(settings.host())) {
+      lines.add(
+          "coffer: copy that file to the clients on other machines. It is the certificate of the"
+              + " built-in authority, and no secret");
+    }
     return lines;
   }
 

@@ -8,15 +8,20 @@ import java.util.List;
  * Further settings of the port for clients. This record is not part of the Java API, so unlike
  * {@link ClientSettings} it can gain components.
  */
-public record EndpointSettings(DrainSettings drain, RegionAliases regionAliases) {
+public record EndpointSettings(
+    DrainSettings drain, RegionAliases regionAliases, Exposure exposure) {
   static final EndpointSettings DEFAULT =
-      new EndpointSettings(DrainSettings.DEFAULT, RegionAliases.NONE);
+      new EndpointSettings(DrainSettings.DEFAULT, RegionAliases.NONE, Exposure.DEFAULT);
 
   /**
    * @throws StartException for an invalid value
    */
-  static EndpointSettings of(SettingsFile file, Environment environment) {
-    return new EndpointSettings(DrainSettings.of(file, environment), aliases(file));
+  static EndpointSettings of(SettingsFile file, Environment environment, Exposure exposure) {
+    return new EndpointSettings(DrainSettings.of(file, environment), aliases(file), exposure);
+  }
+
+  EndpointSettings with(Exposure other) {
+    return new EndpointSettings(drain, regionAliases, other);
   }
 
   private static RegionAliases aliases(SettingsFile file) {

@@ -14,7 +14,7 @@ import java.util.Properties;
 
 /**
  * The permanent identity of a data folder. Its file {@code identity} is a {@link CheckedFile} with
- * {@code version} (4; lower until this release has served it), {@code cluster}, {@code node} and
+ * {@code version} (5; lower until this release has served it), {@code cluster}, {@code node} and
  * {@code zone}.
  *
  * @param cluster 32 hex digits, generated with the first folder of the cluster
@@ -23,8 +23,8 @@ import java.util.Properties;
 record FolderIdentity(String cluster, String node, String zone) {
   private static final String FILE = "identity";
   private static final String PREDECESSOR = "predecessor";
-  private static final String VERSION = "4";
-  private static final List<String> VERSIONS = List.of("1", "2", "3", VERSION);
+  private static final String VERSION = "5";
+  private static final List<String> VERSIONS = List.of("1", "2", "3", "4", VERSION);
 
   /**
    * Reads the identity of a locked folder, or creates it.
@@ -79,6 +79,18 @@ record FolderIdentity(String cluster, String node, String zone) {
   /** Whether the file has the version of an earlier release. */
   static boolean isOfEarlierRelease(Path folder) throws IOException {
     return !VERSION.equals(CheckedFile.load(folder.resolve(FILE)).getProperty("version"));
+  }
+
+  /** Whether 0.5.0 or an earlier release has served the folder last; false for a new folder. */
+  static boolean precedesTlsByDefault(Path folder) {
+    var file = folder.resolve(FILE);
+    try {
+      return VitalFile.exists(file)
+          && CheckedFile.load(file).getProperty("version", "").matches("[1-4]");
+    } catch (IOException damaged) {
+      // Reported when the folder is opened.
+      return false;
+    }
   }
 
   /** Gives the file of a locked folder this release's version. */

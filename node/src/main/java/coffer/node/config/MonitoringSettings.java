@@ -6,7 +6,11 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 
-/** Who may read {@code /-/status} and {@code /-/metrics}. */
+/**
+ * Who may read {@code /-/status} and {@code /-/metrics}.
+ *
+ * @param requireAuthentication whether clients on the node's own machine must authenticate too
+ */
 public record MonitoringSettings(boolean requireAuthentication, Optional<Path> tokenFile) {
   static final MonitoringSettings OPEN = new MonitoringSettings(false, Optional.empty());
 
@@ -18,8 +22,12 @@ public record MonitoringSettings(boolean requireAuthentication, Optional<Path> t
   static MonitoringSettings of(Setting group) {
     var section = Section.in(group, NAMES);
     var file = section.find(TOKEN_FILE).map(setting -> setting.path().toAbsolutePath());
-    return new MonitoringSettings(
-        section.find(REQUIRE).map(Setting::flag).orElse(file.isPresent()), file);
+    return new MonitoringSettings(required(group).orElse(file.isPresent()), file);
+  }
+
+  /** The setting {@code require-authentication}, if the group has it. */
+  static Optional<Boolean> required(Setting group) {
+    return Section.in(group, NAMES).find(REQUIRE).map(Setting::flag);
   }
 
   /**

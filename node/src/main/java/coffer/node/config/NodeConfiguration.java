@@ -44,7 +44,7 @@ public final class NodeConfiguration {
     var settings = NodeSettings.of(options, file, environment);
     return new NodeConfiguration(
         settings,
-        EndpointSettings.of(file, environment),
+        EndpointSettings.of(file, environment, Exposure.of(options, file, settings)),
         DeclarationSettings.of(file, environment, settings),
         environment
             .setting(SINGLE_NODE_ZONES_VARIABLE)
@@ -79,6 +79,21 @@ public final class NodeConfiguration {
   /** Replaces the {@link NodeSettings}, and keeps the newer settings. */
   public NodeConfiguration with(NodeSettings other) {
     return new NodeConfiguration(other, endpoint, declarations, singleNodeZones);
+  }
+
+  /**
+   * For {@link NodeSettings}, which cannot tell TLS by default from TLS by a setting.
+   *
+   * @throws StartException as a start with this configuration would
+   */
+  NodeConfiguration withTlsStated() {
+    var exposure = endpoint.exposure();
+    exposure.requireSameProtocol(settings.data(), settings.host());
+    return new NodeConfiguration(
+        settings,
+        endpoint.with(new Exposure(false, exposure.monitoringIsPublic())),
+        declarations,
+        singleNodeZones);
   }
 
   @Override

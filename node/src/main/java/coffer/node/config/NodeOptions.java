@@ -59,6 +59,11 @@ public final class NodeOptions {
   private boolean tls;
 
   @Option(
+      names = "--no-tls",
+      description = "serves plain HTTP also beyond loopback, where HTTPS is the default")
+  private boolean noTls;
+
+  @Option(
       names = "--tls-certificate-file",
       paramLabel = "FILE",
       description = "serves HTTPS with this certificate chain in PEM, reloaded when it changes")
@@ -140,6 +145,8 @@ public final class NodeOptions {
       var name = arguments.get(at);
       if (name.equals("--tls")) {
         options.tls = true;
+      } else if (name.equals("--no-tls")) {
+        options.noTls = true;
       } else if (name.equals("--strict")) {
         options.strict = true;
       } else if (++at == arguments.size() || arguments.get(at).startsWith("-")) {
@@ -236,6 +243,10 @@ public final class NodeOptions {
 
   boolean tls() {
     return tls;
+  }
+
+  boolean noTls() {
+    return noTls;
   }
 
   Optional<Path> certificateFile() {

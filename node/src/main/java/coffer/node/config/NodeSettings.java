@@ -278,7 +278,7 @@ public record NodeSettings(
    *     that differs from its default
    */
   public static NodeSettings of(NodeOptions options, Map<String, String> variables) {
-    var all = NodeConfiguration.of(options, variables);
+    var all = NodeConfiguration.of(options, variables).withTlsStated();
     if (!all.equals(NodeConfiguration.of(all.settings()))) {
       throw new StartException(
           "NodeSettings cannot hold settings that are newer than 0.4.0, such as drain and"
@@ -292,10 +292,11 @@ public record NodeSettings(
     var store = ClusterId.given(options, file, data);
     var account = file.text("account").orElse("000000000000");
     var clients = ClientSettings.of(options, file, account);
+    var host = options.host().or(() -> file.text("host")).orElse("127.0.0.1");
     var settings =
         new NodeSettings(
             data,
-            options.host().or(() -> file.text("host")).orElse("127.0.0.1"),
+            host,
             options.port().orElseGet(() -> file.port("port").orElse(9000)),
             options
                 .zone()
@@ -303,7 +304,7 @@ public record NodeSettings(
                 .or(() -> FolderIdentity.zoneOf(data))
                 .orElse(ZONE),
             environment.text("COFFER_REGION").or(() -> file.text("region")).orElse("us-east-1"),
-            options.tls() || file.flag("tls") || clients.certificate().isPresent(),
+            Exposure.hasTls(options, file, host, clients),
             domains(options, file),
             account,
             rootCredentials(environment),

@@ -160,6 +160,7 @@ final class ClientServices {
     var keys =
         new KeyServices(
             settings,
+            endpoint.exposure(),
             clock,
             base,
             ready,

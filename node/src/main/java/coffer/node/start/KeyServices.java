@@ -37,6 +37,7 @@ import coffer.node.cluster.health.NodeHealth;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.cluster.status.StoreProbes;
 import coffer.node.config.DataFolder;
+import coffer.node.config.Exposure;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.index.FeatureCheck;
@@ -109,6 +110,7 @@ final class KeyServices {
    */
   KeyServices(
       NodeSettings settings,
+      Exposure exposure,
       Clock clock,
       NodeComponents base,
       BooleanSupplier started,
@@ -206,7 +208,7 @@ final class KeyServices {
             ready,
             () -> health.status().thenApply(StatusPage::json),
             new Monitoring(
-                settings.clients().monitoring().requireAuthentication(),
+                exposure.monitoring(settings.clients().monitoring()),
                 settings.clients().monitoring().readToken(),
                 probe -> answer(probe, health, folder.nodeId())),
             settings.clients().signOn(),

@@ -146,6 +146,10 @@ public final class Node implements AutoCloseable {
       BooleanSupplier giveUp) {
     var settings = configuration.settings();
     LateMounts.await(settings);
+    var exposure = configuration.endpoint().exposure();
+    if (exposure.tlsByDefault()) {
+      exposure.requireSameProtocol(Home.find(settings).data(), settings.host());
+    }
     return start(
         settings,
         Optional.empty(),

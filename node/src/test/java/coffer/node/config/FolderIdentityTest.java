@@ -13,13 +13,13 @@ final class FolderIdentityTest {
 
   /** Commands open the folder too, and must leave the way back open. */
   @ParameterizedTest
-  @ValueSource(strings = {"1", "2", "3"})
+  @ValueSource(strings = {"1", "2", "3", "4"})
   void folderOfAnEarlierReleaseKeepsItsVersionUntilANodeRaisesIt(String version)
       throws IOException {
     var file = data.resolve("identity");
     DataFolder.open(data, "zone1-az1").close();
     var current = CheckedFile.load(file);
-    assertEquals("4", current.getProperty("version"));
+    assertEquals("5", current.getProperty("version"));
     var earlier = CheckedFile.load(file);
     earlier.setProperty("version", version);
     CheckedFile.write(file, earlier);

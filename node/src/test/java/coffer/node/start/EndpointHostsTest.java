@@ -2,7 +2,9 @@ package coffer.node.start;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.net.InetAddress;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -14,8 +16,20 @@ final class EndpointHostsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"0.0.0.0", "::", "[::]", "fe80::1%1", "example.org."})
+  @ValueSource(strings = {"fe80::1%1", "example.org."})
   void hostThatNoCertificateCanNameIsLeftOut(String host) {
     assertEquals(List.of(), EndpointHosts.of(List.of(), host));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0.0.0.0", "::", "[::]"})
+  void allAddressesAreThoseThatOtherMachinesCanDial(String host) {
+    var machine =
+        Stream.of("127.0.0.1", "192.0.2.7", "fe80::1", "2001:db8::7%1")
+            .map(InetAddress::ofLiteral)
+            .toList();
+    assertEquals(
+        List.of("192.0.2.7", "2001:db8:0:0:0:0:0:7"),
+        EndpointHosts.of(List.of(), host, () -> machine));
   }
 }

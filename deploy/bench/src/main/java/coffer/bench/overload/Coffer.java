@@ -123,8 +123,9 @@ public record Coffer(String name, Path launcher) implements Store {
   private ProcessBuilder command(List<String> words, Cluster cluster, int node) {
     var pauses = "-Xlog:safepoint:file=%s::filecount=0".formatted(cluster.pauseLog(node));
     var collections = cluster.heap(node).jvmOption();
-    var command =
-        new Launcher(launcher, cluster.root()).prebuilt(pauses + " " + collections, words);
+    // Beside MinIO the address is not loopback, but only the benchmark's namespace reaches it.
+    var options = String.join(" ", pauses, collections, "-Dcoffer.private-network=true");
+    var command = new Launcher(launcher, cluster.root()).prebuilt(options, words);
     command.environment().put("COFFER_MEMORY", cluster.setup().budgetMib() + "MiB");
     return command;
   }

@@ -242,7 +242,8 @@ final class NamespaceNetwork implements NodeNetwork {
 
   @Override
   public List<String> jvmOptions(NodeId node) {
-    return List.of();
+    // Unlike an option, a property does not stop the earlier releases that the lab runs too.
+    return List.of("-Dcoffer.private-network=true");
   }
 
   @Override

@@ -2,13 +2,12 @@ package coffer.http.event.targets;
 
 import coffer.iam.IamException;
 import coffer.iam.IamException.Code;
+import coffer.policy.Loopback;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.util.regex.Pattern;
 
 /** The URLs that targets may have. No message quotes one, since it may hold a password. */
 final class Endpoints {
-  private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d+){3}|\\[::1]");
   private static final int PORT_MAX = 65_535;
 
   private Endpoints() {}
@@ -33,7 +32,7 @@ final class Endpoints {
     if (url.getRawUserInfo() != null || url.getRawFragment() != null) {
       throw invalid("must have no user, password or fragment");
     }
-    if (plain && !allowHttp && !LOOPBACK.matcher(url.getHost()).matches()) {
+    if (!allowHttp && Loopback.isLeftInTheClear(url)) {
       throw invalid("is not encrypted: use https, or allow plain HTTP with --allow-http");
     }
     return url;

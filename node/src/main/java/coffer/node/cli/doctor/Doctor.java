@@ -3,7 +3,9 @@ package coffer.node.cli.doctor;
 import coffer.kms.stage.Reason;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.config.DataFolder;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeSettings;
+import coffer.node.config.StartException;
 import coffer.node.folder.mirror.Home;
 import coffer.node.runtime.machine.Machine;
 import coffer.node.storage.drive.KnownDrives;
@@ -23,6 +25,13 @@ public final class Doctor {
 
   /** Runs the checks; takes a few seconds. */
   public static List<Finding> examine(NodeSettings configured) {
+    return examine(NodeConfiguration.of(configured));
+  }
+
+  /** Runs the checks, also those of the settings that {@link NodeSettings} lacks. */
+  public static List<Finding> examine(NodeConfiguration configuration) {
+    var configured = configuration.settings();
+    var exposure = configuration.endpoint().exposure();
     var settings = Home.find(configured);
     var findings = new ArrayList<>(MachineChecks.of(MachineFacts.read()));
     findings.add(Finding.ok("sizes", "for " + Machine.here().describe(settings.indexCache())));
@@ -30,7 +39,12 @@ public final class Doctor {
         .clients()
         .certificate()
         .ifPresent(one -> findings.add(CertificateChecks.of(one, Instant.now())));
-    findings.add(MonitoringChecks.of(settings));
+    findings.add(MonitoringChecks.of(settings, exposure));
+    try {
+      exposure.requireSameProtocol(settings.data(), settings.host());
+    } catch (StartException unstated) {
+      findings.add(Finding.problem("tls", Reason.of(unstated)));
+    }
     var data = settings.data().toAbsolutePath();
     try {
       findings.addAll(DiskChecks.of(DiskFacts.measure(existing(data))));

@@ -73,8 +73,12 @@ public final class FolderOptions {
 
   /** Returns the settings with the data folder as it is named. */
   public NodeSettings configured() {
-    return NodeConfiguration.of(NodeOptions.ofFolder(data, config, drives), System.getenv())
-        .settings();
+    return configuration().settings();
+  }
+
+  /** As {@link #configured}, with the settings that {@link NodeSettings} lacks. */
+  public NodeConfiguration configuration() {
+    return NodeConfiguration.of(NodeOptions.ofFolder(data, config, drives), System.getenv());
   }
 
   /** Whether the folder has a store, or may have one that this user cannot see. */

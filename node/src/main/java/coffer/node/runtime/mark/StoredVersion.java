@@ -20,7 +20,7 @@ import java.util.OptionalInt;
  * which covers the whole folder.
  */
 public enum StoredVersion {
-  IDENTITY("identity", Form.PROPERTY, 4),
+  IDENTITY("identity", Form.PROPERTY, 5),
   PLACE("cluster", Form.PROPERTY, 1),
   PEERS("peers", Form.PROPERTY, 1),
   CLOCK("clock", Form.SLOTS, TwoSlotFile.VERSION),
