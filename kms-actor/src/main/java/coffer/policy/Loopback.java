@@ -36,4 +36,15 @@ public final class Loopback {
     return !"https".equalsIgnoreCase(url.getScheme())
         && (url.getHost() == null || !isHost(url.getHost()));
   }
+
+  /**
+   * Whether a service may send its client on to another URL. Plain HTTP may leave the machine only
+   * if the URL of the service does, which the operator has then allowed.
+   */
+  public static boolean mayLeadTo(URI service, URI other) {
+    return "https".equalsIgnoreCase(other.getScheme())
+        || ("http".equalsIgnoreCase(other.getScheme())
+            && "http".equalsIgnoreCase(service.getScheme())
+            && (isLeftInTheClear(service) || !isLeftInTheClear(other)));
+  }
 }

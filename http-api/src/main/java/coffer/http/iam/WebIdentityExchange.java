@@ -172,6 +172,7 @@ final class WebIdentityExchange {
         .provider(role.account(), withoutScheme(token.issuer()))
         .map(found -> found.value())
         .filter(found -> sameIssuer(found, token))
+        .map(TokenVerifier::requireEncrypted)
         .orElseThrow(
             () ->
                 new IamException(

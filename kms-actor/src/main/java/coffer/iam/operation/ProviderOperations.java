@@ -7,6 +7,7 @@ import coffer.iam.operation.IamOperation.Further;
 import coffer.iam.operation.IamOperation.Outcome;
 import coffer.iam.record.IdentityProvider;
 import coffer.kms.ring.Stored;
+import coffer.policy.Loopback;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.ArrayList;
@@ -93,6 +94,11 @@ final class ProviderOperations {
     var parameters = call.parameters();
     var url = parameters.required("Url", 255);
     var issuer = issuer(url);
+    if (Loopback.isLeftInTheClear(URI.create(url))) {
+      throw new IamException(
+          Code.ValidationError,
+          "Invalid Open ID Connect Provider URL. The URL must begin with https://.");
+    }
     if (of.directory().provider(call.account(), issuer).isPresent()) {
       throw new IamException(
           Code.EntityAlreadyExists, "Provider with url " + url + " already exists.");

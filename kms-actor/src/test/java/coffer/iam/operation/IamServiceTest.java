@@ -184,6 +184,14 @@ final class IamServiceTest {
   }
 
   @Test
+  void providerOnAnotherMachineNeedsHttps() {
+    assertEquals(
+        Code.ValidationError,
+        fixture.refused("CreateOpenIDConnectProvider", "Url", "http://idp.example.com"));
+    fixture.call("CreateOpenIDConnectProvider", "Url", "http://127.0.0.1:8080");
+  }
+
+  @Test
   void startingNodeAnswersServiceUnavailable() {
     fixture.ring.complete(false);
     assertEquals(Code.ServiceUnavailable, fixture.refused("GetUser", "UserName", "ann"));

@@ -22,9 +22,9 @@ final class SealSettings {
   private static final Set<String> KINDS = Set.of("pkcs11", "transit", "kms");
   private static final Set<String> PKCS11 = Set.of("module", "slot", "key", "pin-file");
   private static final Set<String> TRANSIT =
-      Set.of("url", "mount", "key", "token-file", "namespace", "ca-file");
+      Set.of("url", "mount", "key", "token-file", "namespace", "ca-file", ServiceUrl.ALLOW_HTTP);
   private static final Set<String> KMS =
-      Set.of("url", "region", "key", "credentials-file", "ca-file");
+      Set.of("url", "region", "key", "credentials-file", "ca-file", ServiceUrl.ALLOW_HTTP);
 
   /** The names of all settings of the group. */
   static final Set<String> NAMES =
@@ -74,7 +74,7 @@ final class SealSettings {
   private WrappingKey transit(Section transit) {
     return new TransitKey(
         new TransitKey.Settings(
-            url(transit.require("url")),
+            url(transit, transit.require("url")),
             transit.find("mount").map(SealSettings::text).orElse("transit"),
             text(transit.require("key")),
             secret(transit, "token-file", "COFFER_SEAL_TOKEN"),
@@ -87,7 +87,7 @@ final class SealSettings {
     return new KmsKey(
         new KmsKey.Settings(
             kms.find("url")
-                .map(SealSettings::url)
+                .map(url -> url(kms, url))
                 .orElseGet(() -> URI.create("https://kms." + region + ".amazonaws.com")),
             region,
             text(kms.require("key")),
@@ -116,12 +116,12 @@ final class SealSettings {
     return setting.text();
   }
 
-  private static URI url(Setting setting) {
+  private static URI url(Section group, Setting setting) {
     try {
       var url = URI.create(setting.text());
       if (url.getHost() != null
           && ("http".equals(url.getScheme()) || "https".equals(url.getScheme()))) {
-        return url;
+        return ServiceUrl.requireEncrypted(url, setting, group);
       }
     } catch (IllegalArgumentException malformed) {
       // Reported below.

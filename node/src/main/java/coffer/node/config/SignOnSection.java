@@ -21,6 +21,7 @@ final class SignOnSection {
   static final Set<String> NAMES =
       Set.of(
           "issuer",
+          ServiceUrl.ALLOW_HTTP,
           "client-id",
           "client-secret-file",
           "device-client-id",
@@ -48,7 +49,8 @@ final class SignOnSection {
    */
   static SignOnSettings settings(Setting group, String account) {
     var section = Section.in(group, NAMES);
-    var issuer = issuer(section.require("issuer"));
+    var named = section.require("issuer");
+    var issuer = ServiceUrl.requireEncrypted(issuer(named), named, section);
     var client = client(section, "", issuer);
     var deviceClient =
         section

@@ -54,11 +54,26 @@ final class SealSettingsTest {
         "root-key-seal { vault { } } | unknown setting root-key-seal.vault",
         "root-key-seal { transit { key = a } } | root-key-seal.transit.url is missing",
         "root-key-seal { transit { url = vault, key = a } } | expected a URL",
+        "root-key-seal { transit { url = \"http://v.invalid\", key = a } } | url is not encrypted",
+        "root-key-seal.kms { url = \"http://k.invalid\", region = a, key = a } | not encrypted",
         "root-key-seal { kms { region = a, kye = b } } | did you mean key?",
         "root-key-seal { pkcs11 { module = /m.so, key = a, slot = x } } | slot = x",
       })
   void mistakesAreNamed(String text, String reason) {
     assertRefused(reason, text, Map.of());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          transit { url = "http://v.invalid", allow-http = true, key = a } | at http://v.invalid
+          """)
+  void sealIsFoundWhereItsSettingsSay(String group, String end) {
+    var source = read("root-key-seal." + group, Map.of()).rootKey();
+    var name = assertInstanceOf(RootKeySource.Outside.class, source).seal().name();
+    assertTrue(name.endsWith(end), name);
   }
 
   @Test

@@ -58,6 +58,7 @@ final class SignOnSectionTest {
       delimiter = '|',
       textBlock =
           """
+          issuer = "http://id.example.com"                       | issuer is not encrypted
           issuer = id.example.com                                | the provider's URL
           issuer = "https://a/.well-known/openid-configuration"  | without /.well-known
           roles = []                                             | nobody has access

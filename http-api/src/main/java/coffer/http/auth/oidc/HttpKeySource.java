@@ -40,8 +40,7 @@ final class HttpKeySource implements ProviderKeyCache.KeySource {
     try {
       var members = JSONObjectUtils.parse(configuration);
       if (!(members.get("jwks_uri") instanceof String url)
-          || !url.startsWith("https://")
-              && !(url.startsWith("http://") && providerUrl.startsWith("http://"))) {
+          || !ProviderHttp.mayName(providerUrl, url)) {
         throw failed("its configuration names no valid jwks_uri");
       }
       if (!(members.get("issuer") instanceof String issuer)

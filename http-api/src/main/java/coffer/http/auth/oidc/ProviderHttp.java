@@ -6,6 +6,7 @@ import coffer.kms.stage.Reason;
 import coffer.outbound.Call;
 import coffer.outbound.Call.Reply;
 import coffer.outbound.OutboundClient;
+import coffer.policy.Loopback;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
@@ -37,6 +38,16 @@ final class ProviderHttp {
   ProviderHttp(Duration timeMax, Function<String, IamException> failed) {
     this.timeMax = timeMax;
     this.failed = failed;
+  }
+
+  /** Whether a provider may name this URL in its discovery document. */
+  static boolean mayName(String issuer, String url) {
+    try {
+      return url.startsWith("https://") || Loopback.mayLeadTo(new URI(issuer), new URI(url));
+    } catch (URISyntaxException notOne) {
+      // No request can be made of it, and the attempt says so.
+      return url.startsWith("http://") && issuer.startsWith("http://");
+    }
   }
 
   /** A GET, or with a body a POST. */

@@ -59,9 +59,7 @@ public record ProviderMetadata(
 
   private static Optional<String> endpoint(
       Map<String, Object> members, String name, String issuer) {
-    return members.get(name) instanceof String url
-            && (url.startsWith("https://")
-                || url.startsWith("http://") && issuer.startsWith("http://"))
+    return members.get(name) instanceof String url && ProviderHttp.mayName(issuer, url)
         ? Optional.of(url)
         : Optional.empty();
   }

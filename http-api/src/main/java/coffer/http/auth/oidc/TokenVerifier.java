@@ -5,8 +5,10 @@ import static coffer.http.auth.oidc.IdentityToken.invalid;
 import coffer.iam.IamException;
 import coffer.iam.IamException.Code;
 import coffer.iam.record.IdentityProvider;
+import coffer.policy.Loopback;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
+import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -104,5 +106,19 @@ public final class TokenVerifier {
         throw invalid("The ID Token is not valid yet: " + claim + " lies in the future.");
       }
     }
+  }
+
+  /**
+   * Refuses a provider of IAM whose keys anybody on the network could replace. Earlier releases
+   * have stored such providers.
+   */
+  public static IdentityProvider requireEncrypted(IdentityProvider provider) {
+    if (Loopback.isLeftInTheClear(URI.create(provider.url()))) {
+      throw new IamException(
+          Code.IDPCommunicationError,
+          "The URL of your identity provider is not encrypted. Create the provider again with"
+              + " https://.");
+    }
+    return provider;
   }
 }

@@ -3,6 +3,7 @@ package coffer.http.auth.oidc;
 import static coffer.http.fakes.FakeProvider.json;
 import static coffer.http.fakes.FakeProvider.send;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -48,6 +49,12 @@ final class HttpKeySourceTest {
     assertRefused(Code.InvalidIdentityToken, "issuer");
     configure(Map.of("jwks_uri", keys));
     assertRefused(Code.InvalidIdentityToken, "issuer");
+  }
+
+  @Test
+  void keysAreNotFetchedInTheClearFromAnotherMachine() {
+    assertFalse(ProviderHttp.mayName(provider.url(), "http://id.invalid/keys"));
+    assertTrue(ProviderHttp.mayName(provider.url(), "https://id.invalid/keys"));
   }
 
   @Test

@@ -5,6 +5,7 @@ import static coffer.http.fakes.FakeProvider.json;
 import static coffer.http.fakes.FakeProvider.keyPair;
 import static coffer.http.fakes.FakeProvider.publicKey;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import coffer.http.fakes.FakeProvider;
 import coffer.iam.IamException;
@@ -219,5 +220,15 @@ final class TokenVerifierTest {
               assertEquals(
                   issuer, new IdentityToken(json.objectNode(), claims, "", new byte[0]).issuer());
             });
+  }
+
+  @Test
+  void storedProviderWithoutHttpsSignsNobodyIn() {
+    assertEquals(PROVIDER, TokenVerifier.requireEncrypted(PROVIDER));
+    var plain =
+        new IdentityProvider(
+            "000000000000", "id.invalid", "http://id.invalid", List.of(), List.of(), 0, Map.of());
+    var refusal = assertThrows(IamException.class, () -> TokenVerifier.requireEncrypted(plain));
+    assertEquals(Code.IDPCommunicationError, refusal.code());
   }
 }

@@ -2,6 +2,7 @@ package coffer.node.config.seal;
 
 import coffer.kms.rootkey.RootKeyException;
 import coffer.kms.rootkey.UnreachableKeyException;
+import coffer.policy.Loopback;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
@@ -55,7 +56,7 @@ record VaultClient(JsonService service, Secret token, Optional<String> namespace
     if (active.getHost() == null || !tls && !"http".equals(active.getScheme())) {
       throw wrongRedirect("to no HTTP URL");
     }
-    if (!tls && "https".equals(service.url().getScheme())) {
+    if (!Loopback.mayLeadTo(service.url(), active)) {
       throw wrongRedirect("to " + active.getHost() + " without TLS");
     }
     return active;
