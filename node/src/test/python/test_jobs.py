@@ -355,7 +355,7 @@ class Reencryption(unittest.TestCase):
         bucket, old, new = jobs.bucket(ObjectLockEnabledForBucket=True), new_key(), new_key()
         place, kms = {"Bucket": bucket, "Key": "a"}, {"ServerSideEncryption": "aws:kms", "SSEKMSKeyId": old}
         modes = [{}, kms, kms | {"BucketKeyEnabled": True}, kms | {"ServerSideEncryption": "aws:kms:dsse"}]
-        lock = {"ObjectLockMode": "COMPLIANCE", "ObjectLockRetainUntilDate": LATER}
+        lock = {"ObjectLockMode": "GOVERNANCE", "ObjectLockRetainUntilDate": LATER}
         written = [S3.put_object(**place, **mode, **lock, Body=os.urandom(size), Tagging="a=b")
                    for mode in modes for size in (0, 100, 100_000, 1_200_000)]
         upload = place | {"UploadId": S3.create_multipart_upload(**place, **kms)["UploadId"]}
@@ -374,6 +374,17 @@ class Reencryption(unittest.TestCase):
         self.assertEqual(4, sum("keeps its mode" in row[-1] for row in rows(moved)))
         KMS.disable_key(KeyId=old)
         self.assertEqual(json.loads(json.dumps(before).replace(old, new)), [self.seen(version) for version in versions])
+
+    def test_version_in_compliance_mode_keeps_its_key(self) -> None:
+        bucket, old, new = jobs.bucket(ObjectLockEnabledForBucket=True), new_key(), new_key()
+        S3.put_object(Bucket=bucket, Key="a", Body=b"record", ServerSideEncryption="aws:kms", SSEKMSKeyId=old,
+                      ObjectLockMode="COMPLIANCE", ObjectLockRetainUntilDate=LATER)
+        self.assertEqual((1, 1, 0), counts(run(jobs.generated(bucket), reencrypt())))
+        for move in reencrypt(KMSKeyArn=new), {"S3UpdateObjectEncryption": {"ObjectEncryption": {"SSEKMS": {"KMSKeyArn": new}}}}:
+            refused = run(jobs.generated(bucket), move)
+            self.assertEqual((1, 0, 1), counts(refused))
+            self.assertIn("protected by S3 Object Lock", rows(refused)[0][-1])
+        self.assertEqual(old, S3.head_object(Bucket=bucket, Key="a")["SSEKMSKeyId"])
 
     def test_directory_bucket_keeps_its_key(self) -> None:
         place, key = {"Bucket": directory_bucket(), "Key": "log"}, new_key()

@@ -105,7 +105,7 @@ public enum Leniency {
   UPDATE_OF_LOCKED_VERSION(
       Area.ENCRYPTION,
       "UpdateObjectEncryption of a locked version that is under a KMS key",
-      "It moves to the new key and keeps its lock.",
+      "It moves to the new key and keeps its lock, unless it is in compliance mode.",
       "`403 AccessDenied`"),
 
   // Other S3 requests

@@ -62,7 +62,7 @@ final class EveryKindOfObject implements AutoCloseable {
         "locked",
         80_000,
         put ->
-            under("aws:kms", put).objectLockMode("COMPLIANCE").objectLockRetainUntilDate(nextYear));
+            under("aws:kms", put).objectLockMode("GOVERNANCE").objectLockRetainUntilDate(nextYear));
     s3.putObject(put -> put.bucket(directory).key("appended"), body("appended", 1600));
     put("appended", 80_000, put -> put.bucket(directory).writeOffsetBytes(1600L));
     remember(

@@ -18,6 +18,7 @@ import java.security.KeyFactory;
 import java.security.spec.X509EncodedKeySpec;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -62,6 +63,7 @@ final class RekeyIT {
       objectsMoveOnlyToAKeyWithTheSameReaders();
       directoryBucketKeepsItsKeyWhileObjectsAreRenamed();
       statusCountsWhatAScheduledDeletionWouldLose();
+      versionInComplianceModeKeepsItsKey();
       rekeySurvivesAKillAndWaitsForImportedMaterial();
     }
   }
@@ -166,6 +168,47 @@ final class RekeyIT {
       assertTrue(System.nanoTime() - deadline < 0, () -> coffer("status"));
       Thread.sleep(500);
     }
+  }
+
+  private void versionInComplianceModeKeepsItsKey() throws Exception {
+    var key = newKey();
+    var imported = kms.createKey(b -> b.origin("EXTERNAL")).keyMetadata().arn();
+    importMaterial(imported, 3);
+    put("record", key);
+    s3.putObjectRetention(
+        b ->
+            b.bucket(BUCKET)
+                .key("record")
+                .retention(
+                    r ->
+                        r.mode("COMPLIANCE")
+                            .retainUntilDate(Instant.now().plus(Duration.ofDays(1)))));
+    assertHas(
+        assertThrows(
+                RuntimeException.class,
+                () ->
+                    s3.updateObjectEncryption(
+                        b ->
+                            b.bucket(BUCKET)
+                                .key("record")
+                                .objectEncryption(e -> e.ssekms(k -> k.kmsKeyArn(imported)))))
+            .toString(),
+        "protected by S3 Object Lock");
+    assertHas(coffer("retire-key", key, "--to", imported), "its material is imported", "exit 1");
+    kms.deleteImportedKeyMaterial(b -> b.keyId(imported));
+    assertHas(
+        assertThrows(RuntimeException.class, () -> kms.scheduleKeyDeletion(b -> b.keyId(key)))
+            .toString(),
+        "locked in compliance mode");
+
+    var next = newKey();
+    assertHas(coffer("retire-key", key, "--to", next), "exit 0");
+    kms.scheduleKeyDeletion(b -> b.keyId(key));
+    assertHas(
+        assertThrows(RuntimeException.class, () -> kms.scheduleKeyDeletion(b -> b.keyId(next)))
+            .toString(),
+        "locked in compliance mode");
+    assertReadable(BUCKET, "record");
   }
 
   private void rekeySurvivesAKillAndWaitsForImportedMaterial() throws Exception {

@@ -84,6 +84,18 @@ public record ObjectLock(Optional<Retention> retention, Optional<Boolean> legalH
     return isHeld() || retention.filter(present -> now.isBefore(present.until())).isPresent();
   }
 
+  /**
+   * The end of a retention in compliance mode that is still in force.
+   *
+   * @param now empty while the clock is not trusted, when no retention ends
+   */
+  public Optional<Instant> complianceAfter(Optional<Instant> now) {
+    return retention
+        .filter(present -> present.mode() == Retention.Mode.COMPLIANCE)
+        .map(Retention::until)
+        .filter(until -> now.map(until::isAfter).orElse(true));
+  }
+
   /** Whether there is a legal hold, which lasts until it is removed. */
   public boolean isHeld() {
     return legalHold.orElse(false);

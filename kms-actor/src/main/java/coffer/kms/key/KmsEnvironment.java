@@ -27,9 +27,44 @@ public record KmsEnvironment(
     MaterialSealer sealer,
     KeyUses uses,
     SecureRandom random,
-    Clock clock) {
+    Clock clock,
+    KeyHolds holds) {
   /** The purpose that grant tokens are sealed for, in the place of a key ARN. */
   private static final String GRANT_TOKEN = "coffer:grant-token";
+
+  /** An environment in which nothing holds a key. */
+  public KmsEnvironment(
+      KeyTable table,
+      Arns arns,
+      KeyFinder keys,
+      KeyAccess access,
+      GrantTable grants,
+      GrantTokens grantTokens,
+      KeyRingTransaction transaction,
+      SymmetricKeys symmetric,
+      KeySecrets secrets,
+      KeyMaterialGenerator materials,
+      MaterialSealer sealer,
+      KeyUses uses,
+      SecureRandom random,
+      Clock clock) {
+    this(
+        table,
+        arns,
+        keys,
+        access,
+        grants,
+        grantTokens,
+        transaction,
+        symmetric,
+        secrets,
+        materials,
+        sealer,
+        uses,
+        random,
+        clock,
+        KeyHolds.NONE);
+  }
 
   public static KmsEnvironment of(
       KeyRing ring, MaterialSealer sealer, SecureRandom random, Clock clock, String region) {
@@ -73,6 +108,26 @@ public record KmsEnvironment(
         new KeyUses(ring, table, arns, clock),
         random,
         clock);
+  }
+
+  /** Returns an environment that destroys no key with one of these holds. */
+  public KmsEnvironment with(KeyHolds known) {
+    return new KmsEnvironment(
+        table,
+        arns,
+        keys,
+        access,
+        grants,
+        grantTokens,
+        transaction,
+        symmetric,
+        secrets,
+        materials,
+        sealer,
+        uses,
+        random,
+        clock,
+        known);
   }
 
   /** Binds the principals of key policies and grants. */

@@ -19,14 +19,18 @@ public final class ImportExpiry {
 
   /**
    * Deletes all material that has expired at {@code now}. Its keys are unusable until it is
-   * imported again.
+   * imported again. The material of a key that is held stays until the hold ends.
    *
    * @return the number of changed keys
    */
   public CompletionStage<Integer> deleteDue(Instant now) {
-    return KeyDeadlines.forEach(
+    return KeyDeadlines.destroyEach(
         kms,
         key -> ImportedKeys.withoutExpired(key, now) != key,
+        key ->
+            key.materials().stream()
+                .anyMatch(
+                    material -> material.validTo().filter(end -> !end.isAfter(now)).isPresent()),
         key -> List.of(kms.table().change(key, ImportedKeys.withoutExpired(key.value(), now))));
   }
 }

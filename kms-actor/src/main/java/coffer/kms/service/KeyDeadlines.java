@@ -1,20 +1,27 @@
 package coffer.kms.service;
 
+import coffer.kms.key.KeyDestruction;
 import coffer.kms.key.KeyRingTransaction;
 import coffer.kms.key.KmsEnvironment;
+import coffer.kms.key.KmsException;
 import coffer.kms.ring.KeyMaterial;
 import coffer.kms.ring.KeyRecord;
 import coffer.kms.ring.KeyRing.Write;
 import coffer.kms.ring.KeyState;
 import coffer.kms.ring.Stored;
+import coffer.kms.stage.StageFailure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The scheduled work of the key service: automatic rotations, and the deletion of keys whose
@@ -41,12 +48,13 @@ public final class KeyDeadlines {
 
   /**
    * Deletes the keys whose deletion date has passed, including their key material, aliases and
-   * grants. Data encrypted under them cannot be recovered.
+   * grants. Data encrypted under them cannot be recovered. A key that is held waits until the hold
+   * ends.
    *
    * @return the number of deleted keys
    */
   public CompletionStage<Integer> deleteDue(Instant now) {
-    return forEach(kms, key -> deletionIsDue(key, now), this::deletion)
+    return destroyEach(kms, key -> deletionIsDue(key, now), _ -> true, this::deletion)
         .thenCompose(count -> removeGrantsWithoutKey().thenApply(removed -> count));
   }
 
@@ -105,11 +113,67 @@ public final class KeyDeadlines {
   }
 
   /**
+   * As {@link #forEach}, for work that may destroy a key. One that is held, or may be, is left to a
+   * later run.
+   *
+   * @param destroys see {@link KeyDestruction#run}
+   */
+  static CompletionStage<Integer> destroyEach(
+      KmsEnvironment kms,
+      Predicate<KeyRecord> due,
+      Predicate<KeyRecord> destroys,
+      Function<Stored<KeyRecord>, List<Write>> work) {
+    CompletionStage<Integer> done = CompletableFuture.completedFuture(0);
+    var firstFailure = new AtomicReference<@Nullable KmsException>();
+    for (var candidate : kms.table().allKeys()) {
+      if (!due.test(candidate.value())) {
+        continue;
+      }
+      Supplier<Stored<KeyRecord>> find =
+          () ->
+              kms.table()
+                  .key(candidate.value().account(), candidate.value().keyId())
+                  .filter(key -> due.test(key.value()))
+                  .orElseThrow(
+                      () ->
+                          new KmsException(
+                              KmsException.Code.KMSInvalidStateException,
+                              "It is not due any more."));
+      done =
+          done.thenCompose(
+              count ->
+                  new KeyDestruction(kms)
+                      .run(
+                          find,
+                          destroys,
+                          key -> new KeyRingTransaction.Change<>(work.apply(key), count + 1))
+                      .exceptionally(
+                          failure -> {
+                            if (!(StageFailure.cause(failure) instanceof KmsException refusal)) {
+                              throw new CompletionException(StageFailure.cause(failure));
+                            }
+                            if (refusal.code() != KmsException.Code.KMSInvalidStateException) {
+                              firstFailure.compareAndSet(null, refusal);
+                            }
+                            return count;
+                          }));
+    }
+    return done.thenApply(
+        count -> {
+          var failure = firstFailure.get();
+          if (failure != null) {
+            throw failure;
+          }
+          return count;
+        });
+  }
+
+  /**
    * Changes all keys for which something is due, each in a transaction of its own.
    *
    * @return the number of changed keys
    */
-  static CompletionStage<Integer> forEach(
+  private static CompletionStage<Integer> forEach(
       KmsEnvironment kms, Predicate<KeyRecord> due, Function<Stored<KeyRecord>, List<Write>> work) {
     CompletionStage<Integer> done = CompletableFuture.completedFuture(0);
     for (var candidate : kms.table().allKeys()) {
@@ -126,7 +190,7 @@ public final class KeyDeadlines {
                           () -> {
                             var key = kms.table().key(account, keyId);
                             // Another node may have done it in the meantime, or a client may have
-                            // cancelled it or imported the material again.
+                            // cancelled it.
                             return key.isPresent() && due.test(key.get().value())
                                 ? new KeyRingTransaction.Change<>(work.apply(key.get()), count + 1)
                                 : KeyRingTransaction.Change.none(count);

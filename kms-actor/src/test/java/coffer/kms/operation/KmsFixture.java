@@ -3,9 +3,11 @@ package coffer.kms.operation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import coffer.kms.key.KeyHolds;
 import coffer.kms.key.KeyMetadata;
 import coffer.kms.key.KmsCallContext;
 import coffer.kms.key.KmsCallListener;
+import coffer.kms.key.KmsEnvironment;
 import coffer.kms.key.KmsException;
 import coffer.kms.key.RootKeySealer;
 import coffer.kms.ring.MemoryKeyRing;
@@ -38,9 +40,16 @@ public final class KmsFixture {
   public final MovableClock clock = new MovableClock(Instant.parse("2026-01-01T00:00:00Z"));
   public final SecureRandom random = new SecureRandom();
   public final List<KmsCallListener.Call> heard = Collections.synchronizedList(new ArrayList<>());
+
+  /** What holds keys from now on. */
+  public KeyHolds holds = KeyHolds.NONE;
+
   public final KmsService service =
       new KmsService(
-          ring, new RootKeySealer(RootKey.copyOf(new byte[32])), random, clock, REGION, heard::add);
+          KmsEnvironment.of(
+                  ring, new RootKeySealer(RootKey.copyOf(new byte[32])), random, clock, REGION)
+              .with(arns -> holds.find(arns)),
+          heard::add);
 
   /** The mode of later calls. */
   public Strictness strictness = Strictness.LENIENT;

@@ -1,9 +1,11 @@
 package coffer.node.object;
 
 import coffer.kms.envelope.SealedKey;
+import coffer.kms.service.KeyOperator;
 import coffer.kms.stage.StageFailure;
 import coffer.node.index.ObjectIndex;
 import coffer.node.index.record.Extent;
+import coffer.node.index.record.NewKeys;
 import coffer.node.index.record.NewStreams;
 import coffer.node.index.record.StreamOwner;
 import coffer.node.index.record.StreamPage;
@@ -109,6 +111,14 @@ public final class Reencryptor {
       target = plan.target().apply(first.encryption());
       requirePossible(owner.bucket(), first.encryption(), target);
       var caller = plan.requester().principal();
+      // The operator's retirement of a key has checked that its target has the same readers.
+      if (!target.kmsKeyArn().equals(first.encryption().kmsKeyArn())
+          && owner.uploadId().isEmpty()
+          && !caller.equals(KeyOperator.PRINCIPAL)) {
+        var now = Optional.of(streams.clock().instant());
+        await(index.info(owner.bucket(), owner.key(), owner.versionId()))
+            .ifPresent(version -> NewKeys.requireMovable(version, target, now));
+      }
       newKey =
           target.equals(first.encryption()) && !plan.outdated().test(first.sealedKey())
               ? first.sealedKey()

@@ -133,8 +133,8 @@ public record LeakedKeys(
     if (to.state() != KeyState.ENABLED) {
       return Optional.of("it is not enabled");
     }
-    if (to.external() != null && runs.isLeakedImport(to.current().id())) {
-      return Optional.of("its imported material has leaked too");
+    if (to.external() != null) {
+      return Optional.of("its material is imported, and may expire or have leaked too");
     }
     if (from.state() != KeyState.ENABLED
         && runs.find(leak)

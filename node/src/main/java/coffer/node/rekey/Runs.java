@@ -28,12 +28,6 @@ public record Runs(KeyRing ring) {
         .anyMatch(row -> CODEC.decode(row.value()).stage() != Run.Stage.COMPLETE);
   }
 
-  /** Whether any run has recorded this imported material as leaked. */
-  boolean isLeakedImport(String materialId) {
-    return ring.scan(PREFIX).stream()
-        .anyMatch(row -> CODEC.decode(row.value()).importedMaterials().contains(materialId));
-  }
-
   Optional<Run> find(Leak leak) {
     return ring.read(rowId(leak)).map(row -> CODEC.decode(row.value()));
   }

@@ -47,7 +47,6 @@ import coffer.node.object.filesystem.ServedFolders;
 import coffer.node.object.hold.ReadHolds;
 import coffer.node.object.lifecycle.GarbageCheck;
 import coffer.node.object.lifecycle.Housekeeping;
-import coffer.node.object.lifecycle.LockedObjectKeys;
 import coffer.node.object.lifecycle.Recoding;
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.BucketHome;
@@ -105,7 +104,6 @@ final class ClientServices {
   private final BooleanSupplier ready;
   private final BiConsumer<String, AutoCloseable> stopWith;
   private final NodeDeclarations declarations;
-  private final LockedObjectKeys lockedObjectKeys = new LockedObjectKeys();
 
   /**
    * @param stopWith registers started services, to be stopped in reverse order
@@ -168,8 +166,7 @@ final class ClientServices {
             stopWith,
             folder,
             rootKey,
-            rootCredentials,
-            lockedObjectKeys);
+            rootCredentials);
     var digests = new OwnSettingDigests(settings, endpoint, rootKey);
     health.watchSettings(
         () -> digests.with(keys.generatedRootCredentials().orElse(rootCredentials)));
@@ -478,10 +475,7 @@ final class ClientServices {
         .once("review of configurations", () -> LegacyConfigurations.buckets(index, accounts.get()))
         .quietly()
         .wakeIn(Intervals.seconds(2));
-    housekeeping.every(
-        LOCKED_KEYS_INTERVAL,
-        "locked objects of keys to be deleted",
-        () -> lockedObjectKeys.check(index, accounts.get(), clock.instant()));
+
     return collectGarbage;
   }
 }

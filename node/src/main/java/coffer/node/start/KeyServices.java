@@ -22,7 +22,6 @@ import coffer.iam.directory.AccountDirectory;
 import coffer.iam.directory.IamDirectory;
 import coffer.iam.operation.IamService;
 import coffer.iam.operation.KeyImportHost;
-import coffer.kms.key.KmsCallListener;
 import coffer.kms.key.KmsEnvironment;
 import coffer.kms.key.RootKeySealer;
 import coffer.kms.rootkey.RootKey;
@@ -41,6 +40,7 @@ import coffer.node.config.Exposure;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.index.FeatureCheck;
+import coffer.node.object.lifecycle.LockedObjectKeys;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.tls.EndpointTls;
 import coffer.node.runtime.clock.Intervals;
@@ -106,7 +106,6 @@ final class KeyServices {
 
   /**
    * @param stopWith registers started services, to be stopped in reverse order
-   * @param listener is called beside metrics and audit log
    */
   KeyServices(
       NodeSettings settings,
@@ -118,8 +117,7 @@ final class KeyServices {
       BiConsumer<String, AutoCloseable> stopWith,
       DataFolder folder,
       RootKey rootKey,
-      Credentials rootCredentials,
-      KmsCallListener listener) {
+      Credentials rootCredentials) {
     this.settings = settings;
     this.clock = clock;
     this.base = base;
@@ -137,12 +135,13 @@ final class KeyServices {
     index.events().onRefusedRow(new RefusedRowReports(metrics, audit, clock, settings.region()));
     traces = traces(folder);
     accounts = accounts(settings, rootCredentials);
+    var holds = new LockedObjectKeys(index.index(), base.time()::agreed);
     directory =
         new AccountDirectory(
             index.keyRing(),
             settings.account(),
             Set.copyOf(accounts.stream().map(Account::id).toList()),
-            new NodeAccountHost(index));
+            new NodeAccountHost(index, holds));
     var admission = new Admission(directory::known, settings.account(), System::nanoTime);
     admission.register(metrics);
     var configured = identities(accounts);
@@ -154,16 +153,14 @@ final class KeyServices {
     kms =
         new KmsService(
             KmsEnvironment.of(
-                index.keyRing(),
-                new RootKeySealer(rootKey),
-                random,
-                base.time().dates(),
-                settings.region(),
-                identities.binding()),
-            call -> {
-              calls.onCall(call);
-              listener.onCall(call);
-            });
+                    index.keyRing(),
+                    new RootKeySealer(rootKey),
+                    random,
+                    base.time().dates(),
+                    settings.region(),
+                    identities.binding())
+                .with(holds),
+            calls);
     var admin =
         NodeAdmin.create(settings, folder, base, new AuditRecords(audit, clock, settings.region()));
     var iam =

@@ -4,6 +4,8 @@ import coffer.http.s3.accesspoint.AccessPoints;
 import coffer.iam.IamException;
 import coffer.iam.IamException.Code;
 import coffer.iam.directory.AccountHost;
+import coffer.kms.key.KeyHolds;
+import coffer.kms.ring.KeyTable;
 import coffer.kms.stage.Reason;
 import coffer.kms.stage.StageFailure;
 import coffer.node.index.FeatureCheck;
@@ -13,10 +15,12 @@ import coffer.store.StoreException;
 import coffer.store.event.Queue;
 import coffer.store.event.Targets;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 
 /** What the index knows for the management of accounts. */
-record NodeAccountHost(IndexNode index) implements AccountHost {
+record NodeAccountHost(IndexNode index, KeyHolds holds) implements AccountHost {
   private static final String UNLISTED = "The account's buckets cannot be listed: ";
 
   @Override
@@ -48,7 +52,24 @@ record NodeAccountHost(IndexNode index) implements AccountHost {
                 bucket
                     .map(found -> "the bucket " + found.name())
                     .or(() -> anyAccessPoint(account))
-                    .or(() -> anyQueue(account)));
+                    .or(() -> anyQueue(account)))
+        .thenCompose(
+            found ->
+                found.isPresent() ? CompletableFuture.completedStage(found) : anyHeldKey(account));
+  }
+
+  /** Without the account, nobody could use its key {@code aws/s3}, or cancel a key's deletion. */
+  private CompletionStage<Optional<String>> anyHeldKey(String account) {
+    var arns =
+        new KeyTable(index.keyRing())
+            .keys(account).stream().map(key -> key.value().arn()).collect(Collectors.toSet());
+    return orUnavailable(holds.find(arns), "The locked objects cannot be listed: ")
+        .thenApply(
+            hold ->
+                hold.map(
+                    found ->
+                        "the KMS key %s, which an object version in compliance mode needs until %s"
+                            .formatted(found.keyArn(), found.until())));
   }
 
   /** One for a bucket of another account would keep that bucket from ever being deleted. */

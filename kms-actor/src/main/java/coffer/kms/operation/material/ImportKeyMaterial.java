@@ -2,6 +2,7 @@ package coffer.kms.operation.material;
 
 import coffer.kms.key.CalculationThreads;
 import coffer.kms.key.Constraints;
+import coffer.kms.key.KeyDestruction;
 import coffer.kms.key.KeyRingTransaction;
 import coffer.kms.key.KeyStateRules;
 import coffer.kms.key.KmsCallContext;
@@ -24,6 +25,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -125,18 +127,35 @@ public final class ImportKeyMaterial
                       type.isEmpty() ? null : type.equals(NEW),
                       description,
                       expiration.validToMillis());
-              return kms.transaction()
-                  .run(
-                      () -> {
-                        var now = authorized(keyId, expiration, call);
-                        var changed =
-                            ImportedKeys.withMaterial(now.value(), added, kms.clock().millis());
-                        return KeyRingTransaction.Change.of(
-                            kms.table().change(now, changed),
-                            new Response(
-                                key.arn(), MaterialParameters.shownId(key, material.id())));
-                      });
+              return requireNoHold(key, added)
+                  .thenCompose(
+                      _ ->
+                          kms.transaction()
+                              .run(
+                                  () -> {
+                                    var now = authorized(keyId, expiration, call);
+                                    var changed =
+                                        ImportedKeys.withMaterial(
+                                            now.value(), added, kms.clock().millis());
+                                    return KeyRingTransaction.Change.of(
+                                        kms.table().change(now, changed),
+                                        new Response(
+                                            key.arn(),
+                                            MaterialParameters.shownId(key, material.id())));
+                                  }));
             });
+  }
+
+  /** Material that is there for good gets no expiration while its key is held. */
+  private CompletionStage<Void> requireNoHold(KeyRecord key, ImportedKeys.Import added) {
+    boolean beginsToExpire =
+        added.validToMillis() != null
+            && key.material(added.id())
+                .filter(known -> known.present() && known.validTo().isEmpty())
+                .isPresent();
+    return beginsToExpire
+        ? new KeyDestruction(kms).requireNoHold(key)
+        : CompletableFuture.completedStage(null);
   }
 
   private Stored<KeyRecord> authorized(String keyId, Expiration expiration, KmsCallContext call) {

@@ -50,6 +50,7 @@ final class KeyDecisions {
               if (!despiteLock || !row.info().encryption().algorithm().usesKms()) {
                 requireUnlocked(row, trusted);
               }
+              NewKeys.requireMovable(row.info(), keys.encryption(), trusted.get());
               var extents = ObjectDecisions.extents(view, bucket, row);
               requireSame(extents, keys);
               for (int at = 0; at < extents.size(); at++) {

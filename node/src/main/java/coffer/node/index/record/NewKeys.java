@@ -5,7 +5,11 @@ import coffer.kms.stage.StageFailure;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.encryption.ObjectEncryption;
+import coffer.store.lock.ObjectLock;
+import coffer.store.object.ObjectInfo;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * New keys for the unchanged streams of an object.
@@ -39,5 +43,19 @@ public record NewKeys(
         Failure.FORBIDDEN,
         "The encryption type for the specified object can't be updated because that object is"
             + " protected by S3 Object Lock.");
+  }
+
+  /**
+   * Fails with AccessDenied if a version in compliance mode would get another KMS key, whose owner
+   * could keep it from being read.
+   *
+   * @param now see {@link ObjectLock#complianceAfter}
+   */
+  public static void requireMovable(
+      ObjectInfo version, ObjectEncryption target, Optional<Instant> now) {
+    if (!version.encryption().kmsKeyArn().equals(target.kmsKeyArn())
+        && ObjectLock.of(version.headers()).complianceAfter(now).isPresent()) {
+      throw locked();
+    }
   }
 }
