@@ -280,6 +280,17 @@ class Update(Answers):
             self.assertEqual(("aws:kms", each), encryption(S3.head_object(**place)))
         self.assertEqual(b"data", content(place, IfMatch=before["ETag"]))
 
+    def test_context_of_the_client_stays(self):
+        other_team = {"StringNotEquals": {"kms:EncryptionContext:team": "red"}}
+        only_red = {**OWNER, "Effect": "Deny", "Action": ["kms:Decrypt", "kms:GenerateDataKey"], "Condition": other_team}
+        key = KMS.create_key(Policy=policy(OWNER, only_red))["KeyMetadata"]["Arn"]
+        red = base64.b64encode(b'{"team":"red"}').decode()
+        for mode in ("aws:kms", "aws:kms:dsse"):
+            place = stored(general(), ServerSideEncryption=mode, SSEKMSKeyId=new_key(), SSEKMSEncryptionContext=red)
+            self.update(place, key)
+            self.assertEqual((mode, key), encryption(S3.head_object(**place)))
+            self.assertEqual(b"data", content(place))
+
 
 class CustomerKeys(Answers):
     def setUp(self):

@@ -71,7 +71,7 @@ record Rewrapping(
 
   private CompletionStage<Optional<ObjectInfo>> change(
       ObjectRecord object, Optional<String> versionId) {
-    requireSameLayers(object.info().encryption());
+    requireAsChosen(object.info().encryption());
     if (dataKeysLeaked.getAsBoolean()) {
       return reencrypt(object.info(), versionId);
     }
@@ -112,10 +112,13 @@ record Rewrapping(
   }
 
   /** The caller chose the new encryption for an object that may have been replaced since. */
-  private void requireSameLayers(ObjectEncryption present) {
+  private void requireAsChosen(ObjectEncryption present) {
     if (changed.algorithm() != SseAlgorithm.AWS_KMS_DSSE) {
       present.requireUpdatable();
     } else if (present.algorithm() != SseAlgorithm.AWS_KMS_DSSE) {
+      throw new StoreException(Failure.CONFLICT);
+    }
+    if (!present.userContext().equals(changed.userContext())) {
       throw new StoreException(Failure.CONFLICT);
     }
   }
@@ -129,7 +132,7 @@ record Rewrapping(
     var plan =
         new ReencryptionPlan(
             present -> {
-              requireSameLayers(present);
+              requireAsChosen(present);
               return changed;
             },
             _ -> true,

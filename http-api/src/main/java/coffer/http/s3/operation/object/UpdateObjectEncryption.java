@@ -87,14 +87,15 @@ public final class UpdateObjectEncryption implements S3Operation {
       };
     }
 
-    /** The encryption that an object gets. One with two layers keeps them. */
+    /** The encryption that an object gets. It keeps its context, and both layers if it has two. */
     ObjectEncryption appliedTo(ObjectEncryption present, S3Call call) {
       if (present.algorithm() == SseAlgorithm.AWS_KMS_DSSE
           && call.allows(Leniency.UPDATE_OF_DSSE)) {
-        return new ObjectEncryption(present.algorithm(), Optional.of(keyArn), false, Map.of());
+        return present.withKey(keyArn);
       }
       present.requireUpdatable();
-      return ObjectEncryption.kms(keyArn, bucketKey);
+      return new ObjectEncryption(
+          SseAlgorithm.AWS_KMS, Optional.of(keyArn), bucketKey, present.userContext());
     }
   }
 
