@@ -288,8 +288,14 @@ final class RekeyIT {
     assertHas(
         Coffer.launch("rekey", "--data", server.data().toString()),
         "re-encrypted 1 of 1",
-        "exit 0");
-    assertHas(coffer("rekey", "--dry-run"), "exit 0");
+        "obstacle: replace access key " + accessKey,
+        "exit 1");
+    assertHas(coffer("rekey", "--dry-run"), "still work", "exit 1");
+    iam("CreateAccessKey", Map.of("UserName", "alice"));
+    iam(
+        "UpdateAccessKey",
+        Map.of("UserName", "alice", "AccessKeyId", accessKey, "Status", "Inactive"));
+    assertHas(coffer("rekey", "--dry-run"), "delete the inactive access key", "exit 0");
     assertTrue(Collections.disjoint(oldBlobs, blobFiles()));
     List.of("a", "open", "imported", "managed").forEach(key -> assertReadable(BUCKET, key));
     IntStream.range(0, MANY).forEach(n -> assertReadable("plain", "n" + n));

@@ -65,9 +65,10 @@ final class Rekeying {
     if (obstacle.isEmpty()
         && findings.isEmpty()
         && run.filter(last -> last.stage() == Stage.COMPLETE).isPresent()) {
-      reporter.send(Kind.COMPLETE.of(completion()));
+      conclude();
       return;
     }
+    workingAccessKeys(run).report(reporter);
     var message =
         "dry run: nothing was changed. To re-encrypt or move: %s, %s"
             .formatted(
@@ -120,7 +121,7 @@ final class Rekeying {
     // What has been re-encrypted is protected even if other objects cannot be.
     if (erase() && left.isEmpty()) {
       reach(Stage.COMPLETE);
-      reporter.send(Kind.COMPLETE.of(completion()));
+      conclude();
     } else {
       reporter.send(
           new RekeyEvent(
@@ -129,6 +130,29 @@ final class Rekeying {
               left.dependents(),
               left.bytes()));
     }
+  }
+
+  /** Ends a run whose objects are safe. A leaked access key would still read them all. */
+  private void conclude() {
+    // Afterwards no node lacks a deactivation.
+    nodes.synchronize();
+    var working = workingAccessKeys(stored);
+    working.report(reporter);
+    if (working.isEmpty()) {
+      reporter.send(Kind.COMPLETE.of(completion()));
+    } else {
+      reporter.send(
+          Kind.INCOMPLETE.of(
+              "the objects are re-encrypted, but access keys that the old root key opened still"
+                  + " work: replace them, and check with --dry-run"));
+    }
+  }
+
+  private Findings workingAccessKeys(Optional<Run> run) {
+    return leak.isOfRootKey()
+        ? secrets.workingAccessKeys(
+            run.map(Run::startedMillis).orElse(Long.MAX_VALUE), own.clock().millis())
+        : new Findings();
   }
 
   /** Checks that all nodes can take part. Returns what has to be done to the root key first. */
@@ -315,7 +339,7 @@ final class Rekeying {
 
   private String completion() {
     if (leak.isOfRootKey()) {
-      return "no object depends on what the root keys before %s opened. The manual steps remain"
+      return "no object or working access key depends on what the root keys before %s opened. The manual steps remain"
           .formatted(own.rootKey().fingerprint());
     }
     return leak.targetArn() == null

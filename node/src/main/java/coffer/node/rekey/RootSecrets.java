@@ -10,6 +10,7 @@ import coffer.store.event.Target;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,20 +32,35 @@ public record RootSecrets(
   /** What is read here of any kind of target. */
   record AnyTarget(@Nullable String sealed, @Nullable String url) {}
 
+  /** An obstacle for each access key from before a time that still signs requests. */
+  Findings workingAccessKeys(long beforeMillis, long nowMillis) {
+    var findings = new Findings();
+    leakedAccessKeys(beforeMillis)
+        .filter(key -> key.active() && key.expiration().orElse(Long.MAX_VALUE) > nowMillis)
+        .forEach(
+            key -> findings.add(Kind.OBSTACLE.of("replace " + named(key) + ": it still works")));
+    return findings;
+  }
+
+  private Stream<AccessKey> leakedAccessKeys(long beforeMillis) {
+    return ring.scan("iam-key/").stream()
+        .map(row -> ACCESS_KEYS.decode(row.value()))
+        .filter(key -> key.createdMillis() <= beforeMillis);
+  }
+
+  private static String named(AccessKey key) {
+    return "access key %s of %s in account %s"
+        .formatted(key.id(), key.user().isEmpty() ? "the root user" : key.user(), key.account());
+  }
+
   /**
    * Lists the secrets from before a time that others hold too, so that Coffer cannot renew them.
    */
   List<RekeyEvent> forPeople(Exposure exposure, long beforeMillis) {
     var secrets = new ArrayList<String>();
-    for (var row : ring.scan("iam-key/")) {
-      var key = ACCESS_KEYS.decode(row.value());
-      if (key.createdMillis() <= beforeMillis) {
-        secrets.add(
-            "replace access key %s of %s in account %s"
-                .formatted(
-                    key.id(), key.user().isEmpty() ? "the root user" : key.user(), key.account()));
-      }
-    }
+    leakedAccessKeys(beforeMillis)
+        .forEach(
+            key -> secrets.add((key.active() ? "replace " : "delete the inactive ") + named(key)));
     for (var stored : new KeyTable(ring).allKeys()) {
       var key = stored.value();
       if (key.spec() != KeySpec.SYMMETRIC_DEFAULT) {
