@@ -175,6 +175,12 @@ public enum Leniency {
       "The API's error for a malformed policy, or `InvalidArnException` for a grant. Coffer does"
           + " not check service-linked roles, or accounts that it does not have."),
 
+  SESSIONS_END_WITH_KEY(
+      Area.KEYS_AND_IDENTITIES,
+      "Sessions and temporary credentials that were made from a user's access key",
+      "They [end](sts-api.md#when-credentials-end) when the key is deactivated or deleted.",
+      "They last until they expire."),
+
   RETIREMENT_BY_KEY_ID(
       Area.KEYS_AND_IDENTITIES,
       "RetireGrant with the ID of a key",

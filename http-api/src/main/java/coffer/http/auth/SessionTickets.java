@@ -2,6 +2,8 @@ package coffer.http.auth;
 
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
+import coffer.leniency.Leniency;
+import coffer.leniency.Strictness;
 import coffer.policy.Principal;
 import coffer.store.encryption.ObjectEncryption;
 import coffer.store.identity.Identities;
@@ -34,7 +36,7 @@ public final class SessionTickets {
   private final TokenSeal seal;
   private final TokenSeal temporarySeal;
   private final TemporaryCredentials temporary;
-  private final RootSessionIds rootSessions;
+  private final TiedSessionIds tiedIds;
   private final Clock clock;
   private final Supplier<Revocations> revocations;
 
@@ -68,7 +70,7 @@ public final class SessionTickets {
     this.seal = new TokenSeal(key, "session", random);
     this.temporarySeal = new TokenSeal(key, "sts", random);
     this.temporary = new TemporaryCredentials(temporarySeal, clock);
-    this.rootSessions = new RootSessionIds(seal);
+    this.tiedIds = new TiedSessionIds(seal);
     this.clock = clock;
     this.revocations = revocations;
   }
@@ -116,20 +118,25 @@ public final class SessionTickets {
         latestRevocation());
   }
 
-  /** Creates a session that ends with its creator, and that of a root user with its access key. */
+  /**
+   * Creates a session that ends with its creator and its access key; in strict mode only with a
+   * root user's key.
+   */
   public Credentials issue(
       String bucket,
       SessionTicket.Mode mode,
       Caller creator,
       SessionEncryption encryption,
-      boolean doubledSlash) {
+      boolean doubledSlash,
+      Strictness strictness) {
     var mark = encryption.keyAuthorized() ? SessionTicket.WITH_KEY : "";
     var fresh = mark + seal.newAccessKeyId().substring(mark.length());
     var accessKeyId =
         creator instanceof Caller.Iam iam
-                && iam.principal().type() == Principal.Type.ROOT
+                && (strictness.allows(Leniency.SESSIONS_END_WITH_KEY)
+                    || iam.principal().type() == Principal.Type.ROOT)
                 && iam.key().isPresent()
-            ? rootSessions.id(fresh, iam.key().get())
+            ? tiedIds.id(fresh, iam.key().get())
             : fresh;
     long revocation = creator instanceof Caller.Iam iam ? iam.revocation() : 0;
     return issue(
@@ -189,7 +196,7 @@ public final class SessionTickets {
 
   /**
    * The creator of a session with its current policies; empty if it is deleted or its temporary
-   * credentials have ended, or if it is a root user whose access key has changed.
+   * credentials have ended, or if the access key that the session is tied to has changed.
    */
   Optional<Principal> creator(SessionTicket ticket, Identities identities) {
     var reference = ticket.principalArn();
@@ -201,7 +208,7 @@ public final class SessionTickets {
     }
     return identities
         .holder(reference)
-        .filter(creator -> rootSessions.isInForce(ticket.accessKeyId(), creator, identities));
+        .filter(creator -> tiedIds.isInForce(ticket.accessKeyId(), creator, identities));
   }
 
   long latestRevocation() {

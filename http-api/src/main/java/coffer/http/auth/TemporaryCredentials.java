@@ -1,6 +1,7 @@
 package coffer.http.auth;
 
 import coffer.kms.ring.RowCodec;
+import coffer.store.identity.IssuingKey;
 import coffer.store.identity.TemporaryTicket;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -121,6 +122,16 @@ public final class TemporaryCredentials {
       }
     }
     return found;
+  }
+
+  /** The access key that a caller signs with, or that its temporary credentials end with. */
+  public Optional<IssuingKey> origin(Caller caller) {
+    if (!(caller instanceof Caller.Iam signer)) {
+      return Optional.empty();
+    }
+    return isReference(signer.reference())
+        ? ofReference(signer.reference()).map(TemporaryTicket::issuingKey)
+        : signer.key().map(IssuingKey::of);
   }
 
   boolean expired(TemporaryTicket ticket) {

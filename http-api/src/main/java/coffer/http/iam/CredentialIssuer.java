@@ -39,8 +39,9 @@ final class CredentialIssuer {
    * Issues the credentials of a session of a role.
    *
    * @param chained whether the session of another role asks
+   * @param key the access key that they end with, if any
    */
-  Fields ofRole(Identity role, SessionRequest session, boolean chained) {
+  Fields ofRole(Identity role, SessionRequest session, boolean chained, @Nullable IssuingKey key) {
     int seconds = session.seconds().orElse(ROLE_SECONDS_DEFAULT);
     if (chained && seconds > CHAINED_SECONDS_MAX) {
       throw new IamException(
@@ -57,7 +58,7 @@ final class CredentialIssuer {
         "arn:aws:sts::%s:assumed-role/%s/%s".formatted(role.account(), role.name(), session.name());
     var user =
         new Fields().with("AssumedRoleId", role.id() + ":" + session.name()).with("Arn", arn);
-    var issuer = new Issuer(role.account(), role.arn(), role.id(), null);
+    var issuer = new Issuer(role.account(), role.arn(), role.id(), key);
     return issued(Kind.ROLE, issuer, session, seconds)
         .with("AssumedRoleUser", user)
         .with("SourceIdentity", session.sourceIdentity());

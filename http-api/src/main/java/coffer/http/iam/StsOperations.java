@@ -1,11 +1,11 @@
 package coffer.http.iam;
 
-import coffer.http.auth.Caller;
 import coffer.http.auth.TemporaryCredentials;
 import coffer.iam.IamException;
 import coffer.iam.IamException.Code;
 import coffer.iam.operation.Fields;
 import coffer.iam.operation.IamService;
+import coffer.leniency.Leniency;
 import coffer.policy.Decision;
 import coffer.policy.PolicyEvaluator;
 import coffer.policy.Principal;
@@ -96,12 +96,13 @@ public final class StsOperations {
       require(role.evaluate(context.asking(action, role.arn())));
     }
     boolean chained = caller.type() == Principal.Type.ASSUMED_ROLE;
-    return issuer.ofRole(role.identity().orElseThrow(), session, chained);
+    var key = credentials.origin(call.caller()).filter(_ -> endsWithKey(call));
+    return issuer.ofRole(role.identity().orElseThrow(), session, chained, key.orElse(null));
   }
 
   private Fields sessionToken(StsCall call) {
     var session = SessionRequest.ofSessionToken(call.parameters());
-    return issuer.ofUser(Kind.SESSION, call.principal(), session, issuingKey(call.caller()));
+    return issuer.ofUser(Kind.SESSION, call.principal(), session, issuingKey(call));
   }
 
   private Fields federationToken(StsCall call) {
@@ -115,7 +116,7 @@ public final class StsOperations {
     var user =
         new Fields().with("FederatedUserId", account + ":" + session.name()).with("Arn", arn);
     return issuer
-        .ofUser(Kind.FEDERATION, call.principal(), session, issuingKey(call.caller()))
+        .ofUser(Kind.FEDERATION, call.principal(), session, issuingKey(call))
         .with("FederatedUser", user);
   }
 
@@ -172,36 +173,29 @@ public final class StsOperations {
     }
   }
 
-  /**
-   * No policy can revoke the sessions of a root user, so they end with its access key. Those of an
-   * imported key do as well, since they must not outlast it or escape its policy.
-   */
-  private @Nullable IssuingKey issuingKey(Caller caller) {
-    var user = caller.principal();
-    if (user.type() != Principal.Type.ROOT) {
-      // A key that has been deleted meanwhile may have been an imported one.
-      var stored = iam.directory().accessKey(caller.accessKeyId());
-      boolean generated =
-          stored
-              .map(key -> key.value().terms() == null)
-              .orElseGet(() -> !isSignedByMissingKey(caller));
-      if (generated) {
-        return null;
-      }
-    } else if (identities.principal(user.arn()).isEmpty()) {
-      return null;
-    }
-    return identities
-        .accessKey(caller.accessKeyId())
-        .map(IssuingKey::of)
-        .orElseThrow(
-            () -> new IamException(Code.AccessDenied, "The access key has been replaced."));
+  private static boolean endsWithKey(StsCall call) {
+    return call.request().strictness().allows(Leniency.SESSIONS_END_WITH_KEY);
   }
 
-  private boolean isSignedByMissingKey(Caller caller) {
-    return caller instanceof Caller.Iam signer
-        && signer.key().isPresent()
-        && identities.accessKey(caller.accessKeyId()).isEmpty();
+  /**
+   * Even in strict mode, the sessions of a root user end with its access key, since no policy can
+   * revoke them. Those of an imported key do as well, since they must not outlast it or escape its
+   * policy.
+   */
+  private @Nullable IssuingKey issuingKey(StsCall call) {
+    boolean ends =
+        endsWithKey(call)
+            || call.principal().type() == Principal.Type.ROOT
+            || mayBeImported(call.caller().accessKeyId());
+    return credentials.origin(call.caller()).filter(_ -> ends).orElse(null);
+  }
+
+  /** A key that has been deleted meanwhile may have been an imported one. */
+  private boolean mayBeImported(String accessKeyId) {
+    return iam.directory()
+        .accessKey(accessKeyId)
+        .map(key -> key.value().terms() != null)
+        .orElseGet(() -> identities.accessKey(accessKeyId).isEmpty());
   }
 
   WebIdentityExchange webIdentities() {

@@ -200,7 +200,7 @@ final class WebIdentityExchange {
 
   private Fields issued(Identity role, SessionRequest session, WebIdentity identity) {
     return issuer
-        .ofRole(role, session, false)
+        .ofRole(role, session, false, null)
         .with("SubjectFromWebIdentityToken", identity.token().subject())
         .with("Audience", identity.clients().getFirst())
         .with("Provider", identity.provider().arn());

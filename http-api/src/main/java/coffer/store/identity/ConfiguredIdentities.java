@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 /** The identities of the configuration file, read at start-up and kept in memory. */
 public final class ConfiguredIdentities implements Identities {
   private final Map<String, AccessKey> byAccessKeyId;
-  private final Map<String, List<AccessKey>> rootKeys;
+  private final Map<String, List<AccessKey>> keysByArn;
   private final Map<String, Principal> byArn;
   private final List<ConfiguredUser> users;
 
@@ -100,10 +100,8 @@ public final class ConfiguredIdentities implements Identities {
       }
     }
     this.byAccessKeyId = Map.copyOf(keys);
-    this.rootKeys =
-        keys.values().stream()
-            .filter(key -> key.principal().type() == Principal.Type.ROOT)
-            .collect(Collectors.groupingBy(key -> key.principal().account()));
+    this.keysByArn =
+        keys.values().stream().collect(Collectors.groupingBy(key -> key.principal().arn()));
     this.byArn = Map.copyOf(principals);
     this.users =
         accounts.stream()
@@ -158,7 +156,7 @@ public final class ConfiguredIdentities implements Identities {
   }
 
   @Override
-  public boolean hasRootKey(String account, Predicate<AccessKey> test) {
-    return rootKeys.getOrDefault(account, List.of()).stream().anyMatch(test);
+  public boolean hasKey(Principal holder, Predicate<AccessKey> test) {
+    return keysByArn.getOrDefault(holder.arn(), List.of()).stream().anyMatch(test);
   }
 }

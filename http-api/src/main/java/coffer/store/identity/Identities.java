@@ -12,8 +12,13 @@ public interface Identities {
 
   /**
    * @param secret the secret access key; never logged
+   * @param generation see {@link coffer.iam.record.AccessKey}; 0 for the first
    */
-  record AccessKey(String accessKeyId, String secret, Principal principal) {
+  record AccessKey(String accessKeyId, String secret, Principal principal, long generation) {
+    public AccessKey(String accessKeyId, String secret, Principal principal) {
+      this(accessKeyId, secret, principal, 0);
+    }
+
     @Override
     public String toString() {
       return "AccessKey[" + accessKeyId + "]";
@@ -42,10 +47,10 @@ public interface Identities {
   }
 
   /**
-   * Whether the root user of an account has an access key that passes a test; true if that is not
+   * Whether a user or root user has an active access key that passes a test; true if that is not
    * known.
    */
-  default boolean hasRootKey(String account, Predicate<AccessKey> test) {
+  default boolean hasKey(Principal holder, Predicate<AccessKey> test) {
     return true;
   }
 

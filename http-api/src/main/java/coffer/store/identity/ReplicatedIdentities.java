@@ -8,6 +8,8 @@ import coffer.kms.ring.Stored;
 import coffer.policy.Principal;
 import coffer.store.Failure;
 import coffer.store.StoreException;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -87,7 +89,14 @@ public final class ReplicatedIdentities implements Identities {
         .flatMap(this::owner)
         .flatMap(
             owner ->
-                iam.secret(key.get()).map(secret -> new AccessKey(accessKeyId, secret, owner)));
+                iam.secret(key.get())
+                    .map(
+                        secret ->
+                            new AccessKey(
+                                accessKeyId,
+                                secret,
+                                owner,
+                                Objects.requireNonNullElse(key.get().generation(), 0L))));
   }
 
   private Optional<Principal> owner(coffer.iam.record.AccessKey key) {
@@ -154,9 +163,13 @@ public final class ReplicatedIdentities implements Identities {
   }
 
   @Override
-  public boolean hasRootKey(String account, Predicate<AccessKey> test) {
-    return configured.hasRootKey(account, test)
-        || rootKeyId(account).flatMap(this::accessKey).filter(test).isPresent();
+  public boolean hasKey(Principal holder, Predicate<AccessKey> test) {
+    var ids =
+        holder.type() == Principal.Type.ROOT
+            ? rootKeyId(holder.account()).stream().toList()
+            : identity(holder.arn()).map(Identity::accessKeys).orElse(List.of());
+    return configured.hasKey(holder, test)
+        || ids.stream().flatMap(id -> accessKey(id).stream()).anyMatch(test);
   }
 
   /** A principal as it was put together before, or anew after a change of the directory. */
@@ -202,9 +215,14 @@ public final class ReplicatedIdentities implements Identities {
           SignOnRole.of(ticket)
               .filter(this::hasAllPolicies)
               .or(() -> identity(ticket.issuerArn()))
-              .filter(role -> role.id().equals(ticket.issuerId()))
+              .filter(role -> role.id().equals(ticket.issuerId()) && hasItsKey(ticket))
               .flatMap(session::ofRole);
     };
+  }
+
+  private boolean hasItsKey(TemporaryTicket ticket) {
+    var key = ticket.issuingKey();
+    return key == null || accessKey(key.accessKeyId()).filter(key::isOf).isPresent();
   }
 
   /** IAM deletes a policy that only sessions have. Its denials would be gone, so these end. */

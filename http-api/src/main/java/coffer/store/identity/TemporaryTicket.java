@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param policies the session policies as JSON
  * @param policyArns the managed policies that are session policies
  * @param tags the session tags, with those that are inherited in a role chain
- * @param issuingKey present if a root user or an imported key asked, except in tickets of earlier
- *     releases
+ * @param issuingKey the access key that the credentials end with, also at the end of a role chain
  * @param transitiveTagKeys the keys of those {@code tags} that pass to the next session of a chain
  * @param claims the condition keys that the session keeps of an ID token, in lower case
  */

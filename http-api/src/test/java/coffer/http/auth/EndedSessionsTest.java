@@ -8,6 +8,7 @@ import coffer.http.auth.sigv4.SignedRequest;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.http.fakes.Samples;
+import coffer.leniency.Strictness;
 import coffer.store.identity.ConfiguredIdentities;
 import coffer.store.identity.ConfiguredIdentities.Account;
 import coffer.store.identity.ConfiguredIdentities.Credentials;
@@ -57,7 +58,8 @@ final class EndedSessionsTest {
 
   private SessionTickets.Credentials sessionOf(Caller creator) {
     var mode = SessionTicket.Mode.READ_WRITE;
-    return tickets.issue(Samples.DIRECTORY, mode, creator, SessionEncryption.UNDECIDED, false);
+    return tickets.issue(
+        Samples.DIRECTORY, mode, creator, SessionEncryption.UNDECIDED, false, Strictness.LENIENT);
   }
 
   private Caller use(SessionTickets.Credentials session) {

@@ -9,6 +9,7 @@ import coffer.iam.operation.IamParameters;
 import coffer.iam.operation.IamService;
 import coffer.kms.key.KmsCallListener.Origin;
 import coffer.kms.ring.MemoryKeyRing;
+import coffer.leniency.Strictness;
 import coffer.policy.Principal;
 import coffer.store.identity.ConfiguredIdentities;
 import coffer.store.identity.ConfiguredIdentities.Account;
@@ -53,7 +54,9 @@ final class SessionCreatorTest {
   private SessionTicket session(Caller creator) {
     var mode = SessionTicket.Mode.READ_WRITE;
     return tickets.open(
-        tickets.issue("b", mode, creator, SessionEncryption.UNDECIDED, false).token());
+        tickets
+            .issue("b", mode, creator, SessionEncryption.UNDECIDED, false, Strictness.LENIENT)
+            .token());
   }
 
   private SessionTicket sessionOfBob() {

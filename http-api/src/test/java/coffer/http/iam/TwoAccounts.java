@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.http.auth.Authentication;
 import coffer.http.auth.Caller;
+import coffer.http.auth.SessionEncryption;
 import coffer.http.auth.SessionTicket;
 import coffer.http.auth.SessionTickets;
 import coffer.http.auth.sigv4.SigV4Verifier;
@@ -19,6 +20,7 @@ import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
 import coffer.iam.operation.IamService;
 import coffer.kms.ring.MemoryKeyRing;
+import coffer.leniency.Strictness;
 import coffer.policy.PolicyEvaluator;
 import coffer.policy.Principal;
 import coffer.store.identity.ConfiguredIdentities;
@@ -40,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.util.ByteString;
@@ -62,6 +65,9 @@ final class TwoAccounts {
   private final Authentication authentication;
   private final QueryEndpoint endpoint;
   private int names;
+
+  /** The mode of later calls. */
+  Strictness strictness = Strictness.LENIENT;
 
   /** Credentials; the token is empty if they are not temporary. */
   record Keys(String id, String secret, String token) {}
@@ -175,7 +181,7 @@ final class TwoAccounts {
     var headers = new HashMap<>(Map.of("accept", "application/json"));
     headers.put("content-type", "application/x-www-form-urlencoded");
     var request = request(caller, service, "POST", "/", headers, form);
-    var response = endpoint.handle(request).toCompletableFuture().join();
+    var response = endpoint.handle(request.with(strictness)).toCompletableFuture().join();
     try {
       return new Answer(JSON.readTree(((S3Response.Whole) response.content()).bytes()));
     } catch (IOException notJson) {
@@ -237,6 +243,21 @@ final class TwoAccounts {
             Samples.DIRECTORY, SessionTicket.Mode.READ_ONLY, creator, Optional.empty(), false);
     return caller(new Keys(made.ticket().accessKeyId(), made.secret(), made.token()), "s3express")
         .principal();
+  }
+
+  /** Creates a session of a directory bucket, and returns a request in it. */
+  Supplier<Principal> bucketSession(Keys keys) {
+    var made =
+        tickets.issue(
+            Samples.DIRECTORY,
+            SessionTicket.Mode.READ_ONLY,
+            caller(keys, "s3"),
+            SessionEncryption.UNDECIDED,
+            false,
+            strictness);
+    return () ->
+        caller(new Keys(made.ticket().accessKeyId(), made.secret(), made.token()), "s3express")
+            .principal();
   }
 
   /** Whether the caller's own policies allow reading, judged with the global condition keys. */

@@ -159,6 +159,9 @@ final class ReplicatedIdentitiesTest {
     clock.advance(Duration.ofMinutes(1));
     assertTrue(identities.accessKey("app").isEmpty());
     assertTrue(identities.principal(ticket).isEmpty());
+    call("ImportAccessKey", "UserName", "ann", "AccessKeyId", "app", "SecretAccessKey", "12345678");
+    assertTrue(identities.accessKey("app").isPresent());
+    assertTrue(identities.principal(ticket).isEmpty());
   }
 
   @Test

@@ -109,7 +109,8 @@ final class AccessKeyOperations {
     // A user of the configuration file is refused here.
     var held = of.directory().identityTable().change(user, user.value());
     var key = key(call, user.value());
-    return Outcome.write(held, of.directory().keyTable().change(key, key.value().with(status)));
+    var changed = status ? key.value() : key.value().inGeneration(of.random().nextLong());
+    return Outcome.write(held, of.directory().keyTable().change(key, changed.with(status)));
   }
 
   private Outcome delete(IamCall call) {

@@ -15,6 +15,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -81,13 +82,25 @@ final class KeyImport {
     var user = stored.value();
     var sealed = AccessKeyOperations.seal(of.rootKey(), id, secret);
     long created = old.map(key -> key.value().createdMillis()).orElseGet(of::now);
-    var key = new AccessKey(id, user.account(), user.name(), active, sealed, created, terms);
+    // A key that comes back after its deletion, expiry or another secret revives no session.
+    var generation =
+        old.isPresent() && keepsSessions(old.get().value(), secret, active)
+            ? old.get().value().generation()
+            : (Long) of.random().nextLong();
+    var key =
+        new AccessKey(id, user.account(), user.name(), active, sealed, created, terms, generation);
     var keys = of.directory().keyTable();
     return new Outcome(
         List.of(
             of.directory().identityTable().change(stored, old.isPresent() ? user : with(user, id)),
             old.map(was -> keys.change(was, key)).orElseGet(() -> keys.creation(key))),
         answer);
+  }
+
+  private boolean keepsSessions(AccessKey old, String secret, boolean active) {
+    return active
+        && old.expiration().orElse(Long.MAX_VALUE) > of.now()
+        && isSame(old, secret, true, Objects.requireNonNull(old.terms()));
   }
 
   private static Identity with(Identity user, String id) {

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param sealed the secret access key, encrypted under the root key
  * @param createdMillis milliseconds since 1970, UTC
  * @param terms null unless the key was imported
+ * @param generation a random number that changes whenever the sessions made from the key end for
+ *     good; null until then
  */
 public record AccessKey(
     String id,
@@ -22,7 +24,9 @@ public record AccessKey(
     boolean active,
     byte[] sealed,
     long createdMillis,
-    @JsonInclude(Include.NON_NULL) @Nullable Terms terms) {
+    @JsonInclude(Include.NON_NULL) @Nullable Terms terms,
+    @JsonInclude(Include.NON_NULL) @Nullable Long generation) {
+
   /**
    * The properties that only imported keys have.
    *
@@ -30,6 +34,18 @@ public record AccessKey(
    * @param expiresMillis milliseconds since 1970, UTC; null for never
    */
   public record Terms(@Nullable String policy, @Nullable Long expiresMillis, String description) {}
+
+  /** A key of the first generation. */
+  public AccessKey(
+      String id,
+      String account,
+      String user,
+      boolean active,
+      byte[] sealed,
+      long createdMillis,
+      @Nullable Terms terms) {
+    this(id, account, user, active, sealed, createdMillis, terms, null);
+  }
 
   /** A key that Coffer has generated. */
   public AccessKey(
@@ -53,11 +69,17 @@ public record AccessKey(
   }
 
   public AccessKey with(boolean nowActive) {
-    return new AccessKey(id, account, user, nowActive, sealed, createdMillis, terms);
+    return new AccessKey(id, account, user, nowActive, sealed, createdMillis, terms, generation);
+  }
+
+  /** The same key, under which only the sessions of that generation are valid. */
+  public AccessKey inGeneration(@Nullable Long other) {
+    return new AccessKey(id, account, user, active, sealed, createdMillis, terms, other);
   }
 
   public AccessKey of(String renamedUser) {
-    return new AccessKey(id, account, renamedUser, active, sealed, createdMillis, terms);
+    return new AccessKey(
+        id, account, renamedUser, active, sealed, createdMillis, terms, generation);
   }
 
   @Override
@@ -69,7 +91,8 @@ public record AccessKey(
         && active == that.active
         && Arrays.equals(sealed, that.sealed)
         && createdMillis == that.createdMillis
-        && Objects.equals(terms, that.terms);
+        && Objects.equals(terms, that.terms)
+        && Objects.equals(generation, that.generation);
   }
 
   @Override

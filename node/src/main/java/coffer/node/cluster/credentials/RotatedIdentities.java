@@ -51,8 +51,8 @@ final class RotatedIdentities implements Identities {
   }
 
   @Override
-  public boolean hasRootKey(String account, Predicate<AccessKey> test) {
-    return current().identities().hasRootKey(account, test);
+  public boolean hasKey(Principal holder, Predicate<AccessKey> test) {
+    return current().identities().hasKey(holder, test);
   }
 
   @Override

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.kms.ring.MemoryKeyRing;
 import coffer.kms.rootkey.RootKey;
+import coffer.policy.Principal;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.identity.ConfiguredIdentities;
@@ -55,7 +56,9 @@ final class RootUserTest {
       assertTrue(done.everywhere() && accepts(other, done.accessKeyId()));
       assertFalse(accepts(asked, OLD.accessKeyId()) || accepts(other, OLD.accessKeyId()));
       assertFalse(
-          other.identities().hasRootKey("000000000000", key -> key.secret().equals(OLD.secret())));
+          other
+              .identities()
+              .hasKey(Principal.root("000000000000"), key -> key.secret().equals(OLD.secret())));
 
       var credentials = saved.remove();
       assertEquals(credentials, saved.poll(1, TimeUnit.MINUTES));

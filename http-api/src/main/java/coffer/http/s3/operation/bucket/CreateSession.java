@@ -147,7 +147,8 @@ public final class CreateSession implements S3Operation {
             mode,
             call.caller(),
             encryption,
-            DoubledSlash.isIn(request));
+            DoubledSlash.isIn(request),
+            request.strictness());
     var applied =
         bucket
             .map(found -> EncryptionDecider.ofSession(found, encryption.setting()))
