@@ -4,8 +4,12 @@ import coffer.node.cli.option.FolderOptions;
 import coffer.node.cli.option.LocalOnly;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.OffsetClock;
+import coffer.node.config.Quantities;
+import coffer.node.config.StartException;
 import coffer.node.start.ClusterFolder;
+import java.time.Duration;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -14,16 +18,36 @@ import picocli.CommandLine.Option;
 @LocalOnly("it signs the token with the root key")
 @Command(
     name = "token",
-    description = "Prints a token that allows nodes to join the cluster; valid for 24 hours.")
+    description = "Prints a token that allows nodes to join the cluster; valid for an hour.")
 final class TokenCommand implements Runnable {
+  private static final Duration VALIDITY_MAX = Duration.ofDays(7);
+
   @Mixin private FolderOptions folder = new FolderOptions();
 
   @Option(names = "--json", description = "prints JSON instead of text")
   private boolean json;
 
+  @Option(
+      names = "--valid-for",
+      paramLabel = "TIME",
+      description = "how long the token admits nodes, up to 7d (default: 1h)")
+  private @Nullable String validFor;
+
+  private Duration validity() {
+    if (validFor == null) {
+      return ClusterFolder.TOKEN_VALIDITY;
+    }
+    var validity = Quantities.duration("--valid-for", validFor);
+    if (!validity.isPositive() || validity.compareTo(VALIDITY_MAX) > 0) {
+      throw new StartException("--valid-for " + validFor + ": expected 1s to 7d");
+    }
+    return validity;
+  }
+
   @Override
   public void run() {
-    var token = ClusterFolder.token(folder.settings(), OffsetClock.system()).token();
+    var validity = validity();
+    var token = ClusterFolder.token(folder.settings(), validity, OffsetClock.system()).token();
     System.out.println(json ? StatusPage.json(Map.of("token", token)) : token);
   }
 }

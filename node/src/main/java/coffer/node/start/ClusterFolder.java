@@ -30,7 +30,8 @@ import java.util.Set;
  * joining.
  */
 public final class ClusterFolder implements LocalCluster.Commands {
-  private static final Duration TOKEN_VALIDITY = Duration.ofHours(24);
+  /** Short, since whoever has a token can join and read all data. */
+  public static final Duration TOKEN_VALIDITY = Duration.ofHours(1);
 
   private final Map<String, String> environment;
   private final Clock clock;
@@ -96,11 +97,16 @@ public final class ClusterFolder implements LocalCluster.Commands {
 
   /** Creates a join token for the cluster of a data folder, which a running node may be using. */
   public static ClusterToken token(NodeSettings settings, Clock clock) {
+    return token(settings, TOKEN_VALIDITY, clock);
+  }
+
+  /** Creates a token that lasts for the given time. */
+  public static ClusterToken token(NodeSettings settings, Duration validity, Clock clock) {
     var cluster = DataFolder.clusterIdOf(settings.data());
     try (var rootKey = RootKeys.open(settings.rootKey(), settings.data())) {
       var authority = ClusterAuthority.open(tls(settings.data()), rootKey, clock);
       return new ClusterToken(
-          cluster, JoinTokens.make(rootKey, cluster, authority, TOKEN_VALIDITY, clock));
+          cluster, JoinTokens.make(rootKey, cluster, authority, validity, clock));
     }
   }
 

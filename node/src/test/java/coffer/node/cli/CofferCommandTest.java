@@ -40,6 +40,7 @@ final class CofferCommandTest {
         "cluster start            | coffer cluster needs up, status or down",
         "cluster up --zones 10    | --zones needs a number from 1 to 9, not 10",
         "cluster up --nodes 0     | --nodes needs a number from 1 to 9, not 0",
+        "token --valid-for 8d     | --valid-for 8d: expected 1s to 7d",
         "decommission --data x    | --node needs the id of a node: coffer status shows them",
         "account                  | coffer account needs list, create, show, suspend, resume,"
             + " delete, new-key, quota or limit",

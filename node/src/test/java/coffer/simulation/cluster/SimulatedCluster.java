@@ -48,8 +48,11 @@ public final class SimulatedCluster {
   public void form(RandomGenerator random) throws IOException {
     var first = add(random);
     Time.require("the first node starts", JOIN_MAX, first::absence);
+    // Nodes join with this token throughout the run.
+    var day = Duration.ofDays(1);
     var token =
-        first.ask(_ -> ClusterFolder.token(first.configuration().settings(), Clock.systemUTC()));
+        first.ask(
+            _ -> ClusterFolder.token(first.configuration().settings(), day, Clock.systemUTC()));
     invitation = List.of("--cluster-id", token.clusterId(), "--token", token.token());
     while (nodes.size() < setup.nodes()) {
       add(random);
