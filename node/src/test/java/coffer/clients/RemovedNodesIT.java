@@ -2,9 +2,11 @@ package coffer.clients;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.kms.rootkey.PrivateFile;
 import coffer.kms.rootkey.RootKeySource;
 import coffer.kms.rootkey.RootKeys;
 import coffer.kms.rootkey.VitalFile;
@@ -70,16 +72,21 @@ final class RemovedNodesIT {
         assertRefusesToStart(added);
       }
 
+      var rootKey = running.data().resolve(RootKeys.GENERATED_FILE);
+      var stolen = Files.readAllBytes(rootKey);
       decommission(running, running);
       HealthPages.await(() -> listens(running), listening -> !listening);
       running.stop();
       assertRefusesToStart(running);
+      assertFalse(VitalFile.exists(rootKey));
 
       awaitHealthy(first, 2);
+      PrivateFile.write(rootKey, stolen);
       assertCertificateIsUseless(running, first);
       // As a node that was down at its removal, or that an earlier release has removed.
       VitalFile.delete(running.data().resolve("fenced"));
       assertRefusesToStart(running);
+      assertFalse(VitalFile.exists(rootKey));
       try (var s3 = first.s3()) {
         assertArrayEquals(
             BODY, s3.getObjectAsBytes(b -> b.bucket("kept").key("object")).asByteArray());
@@ -98,6 +105,7 @@ final class RemovedNodesIT {
     // Time for the member to ask, and to find that it has no quorum of its own.
     Thread.sleep(Duration.ofSeconds(5));
     assertTrue(DataFolder.openUnlocked(member.data()).fenced().isEmpty());
+    assertTrue(Files.exists(member.data().resolve(RootKeys.GENERATED_FILE)));
   }
 
   private static void copy(Path from, Path to) throws IOException, InterruptedException {

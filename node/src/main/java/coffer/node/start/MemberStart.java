@@ -1,5 +1,6 @@
 package coffer.node.start;
 
+import coffer.kms.rootkey.RootKey;
 import coffer.node.backup.service.GarbageHold;
 import coffer.node.cluster.join.JoinReply;
 import coffer.node.cluster.join.JoinServer;
@@ -7,6 +8,7 @@ import coffer.node.cluster.join.MissedRotation;
 import coffer.node.cluster.join.RootKeyShare;
 import coffer.node.cluster.recover.Fence;
 import coffer.node.cluster.recover.FenceWatch;
+import coffer.node.cluster.recover.KeyErasure;
 import coffer.node.cluster.recover.RecoveryHandler;
 import coffer.node.cluster.recover.RemovalNotices;
 import coffer.node.cluster.rotation.RotationWatch;
@@ -78,7 +80,9 @@ final class MemberStart {
         new Refill(folder, opened.parts(), peering)
             .index(() -> opened.index(system, Optional.of(peering.indexSettings())));
     stopWith.accept("index", index);
-    var fenceWatch = new FenceWatch(fence, index, peering.calls(), restart);
+    var erasure =
+        new KeyErasure(folder.path(), opened.settings().rootKey(), opened.rootKey().fingerprint());
+    var fenceWatch = new FenceWatch(fence, index, peering.calls(), erasure, restart);
     fenceWatch.requireMember(peering.others());
     var disk = opened.drives(system, false, () -> {});
     stopWith.accept("chunk store", disk);
@@ -97,7 +101,8 @@ final class MemberStart {
             id -> others.members().byId(id).isPresent(),
             index::lacksMember,
             () -> index.replicas().getFirst().rows().applied().index(),
-            server::hasRefused));
+            server::hasRefused,
+            opened.rootKey().all().stream().map(RootKey::fingerprint).toList()));
     server.register(
         RecoveryHandler.PATH,
         new RecoveryHandler(index, Part.LOG.in(folder.path()), fence, restart));

@@ -312,8 +312,9 @@ public final class LocalCluster {
     return nodes().stream().map(node -> "http://" + HOST + ":" + node.port()).toList();
   }
 
-  /** The file with the root credentials that the first node generated. */
+  /** The file with the root credentials of the first node that has one; a removed node has none. */
   public Path rootCredentials() {
-    return nodes().getFirst().data().resolve("root-credentials");
+    var files = nodes().stream().map(node -> node.data().resolve("root-credentials")).toList();
+    return files.stream().filter(Files::exists).findFirst().orElse(files.getFirst());
   }
 }

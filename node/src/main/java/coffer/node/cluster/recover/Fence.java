@@ -11,6 +11,7 @@ import coffer.node.peer.PeerHandler;
 import coffer.node.peer.PeerServer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -98,9 +99,9 @@ public final class Fence implements PeerHandler {
 
   /**
    * @param body see {@link RemovalNotices}
-   * @return whether one of them says that this node has been removed
+   * @return the notices of those that say that this node has been removed
    */
-  boolean learnFrom(List<Member> others, PeerCalls calls, Member self, String body) {
+  List<String> learnFrom(List<Member> others, PeerCalls calls, Member self, String body) {
     var answers =
         others.stream()
             .filter(other -> !covers(ids, other))
@@ -108,12 +109,14 @@ public final class Fence implements PeerHandler {
             .map(call -> call.thenApply(answer -> StatusPage.parse(answer, String[].class)))
             .toList();
     var learned = new HashSet<String>();
-    boolean removed = false;
+    var notices = new ArrayList<String>();
     for (var answer : answers) {
       try {
         learned.addAll(List.of(answer.toCompletableFuture().join()));
       } catch (CompletionException failure) {
-        removed |= PeerException.hasStatus(failure, RemovalNotices.REMOVED);
+        if (PeerException.hasStatus(failure, RemovalNotices.REMOVED)) {
+          notices.add(String.valueOf(StageFailure.cause(failure).getMessage()));
+        }
         if (PeerServer.saysFenced(StageFailure.cause(failure))) {
           learned.add(self.nodeId());
         }
@@ -125,7 +128,7 @@ public final class Fence implements PeerHandler {
     if (!ids.containsAll(learned)) {
       add(learned);
     }
-    return removed;
+    return notices;
   }
 
   @Override

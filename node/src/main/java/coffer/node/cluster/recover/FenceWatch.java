@@ -22,13 +22,16 @@ public final class FenceWatch {
   private final Fence fence;
   private final IndexNode index;
   private final PeerCalls calls;
+  private final KeyErasure erasure;
   private final Runnable restart;
   private int turn;
 
   /**
    * @param restart restarts the node, which a fenced one refuses
    */
-  public FenceWatch(Fence fence, IndexNode index, PeerCalls calls, Runnable restart) {
+  public FenceWatch(
+      Fence fence, IndexNode index, PeerCalls calls, KeyErasure erasure, Runnable restart) {
+    this.erasure = erasure;
     this.fence = fence;
     this.index = index;
     this.calls = calls;
@@ -52,7 +55,11 @@ public final class FenceWatch {
   private void ask(List<Member> others) {
     var self = index.members().orElseThrow().self();
     long applied = index.replicas().getFirst().rows().applied().index();
-    if (fence.learnFrom(others, calls, self, Long.toString(applied)) && !quorumLists(self)) {
+    var notices = fence.learnFrom(others, calls, self, Long.toString(applied));
+    if (!notices.isEmpty() && !quorumLists(self)) {
+      // The erasure comes first, since a node that is fenced never gets a notice again.
+      erasure.runIfKeyIsAmong(
+          notices.stream().map(RemovalNotices::rootKeysIn).flatMap(List::stream).toList());
       fence.add(List.of(self.nodeId()));
     }
   }

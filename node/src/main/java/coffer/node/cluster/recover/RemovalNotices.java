@@ -3,12 +3,14 @@ package coffer.node.cluster.recover;
 import coffer.node.peer.PeerHandler;
 import coffer.node.peer.PeerServer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Tells a removed node of its removal when it asks for the {@link Fence}, as every node does at its
@@ -25,16 +27,21 @@ import java.util.function.Predicate;
  * @param applied the index of the last entry of the region that this node has applied
  * @param actsAsMember whether the node with an id has tried a call that a joining node does not
  *     make
+ * @param rootKeys the fingerprints of this node's root key and of those that it has replaced, by
+ *     which the caller decides on its {@link KeyErasure}
  */
 public record RemovalNotices(
     PeerHandler fence,
     Predicate<String> listed,
     Function<String, CompletionStage<Boolean>> confirmedAbsent,
     LongSupplier applied,
-    Predicate<String> actsAsMember)
+    Predicate<String> actsAsMember,
+    List<String> rootKeys)
     implements PeerHandler {
   /** The status of the notice. */
   static final int REMOVED = 410;
+
+  private static final String NOTICE = "removed";
 
   /** Shorter than the caller waits, which must get the fenced ids without a quorum too. */
   private static final long CONFIRMATION_SECONDS_MAX = 3;
@@ -47,12 +54,21 @@ public record RemovalNotices(
     }
     var body = new String(call.body(), StandardCharsets.UTF_8);
     if (body.matches("[0-9]{1,18}")) {
-      return noticeIfRemoved(call, Long.parseLong(body), new Answer.Refused(REMOVED, "removed"));
+      return noticeIfRemoved(call, Long.parseLong(body), new Answer.Refused(REMOVED, notice()));
     }
     // Releases up to 0.4.0 send no body, whether they have joined or not, and stop only if fenced.
     return body.isEmpty() && actsAsMember.test(nodeId)
         ? noticeIfRemoved(call, 0, new Answer.Refused(403, PeerServer.FENCED))
         : fence.handle(call);
+  }
+
+  private String notice() {
+    return NOTICE + " " + String.join(" ", rootKeys);
+  }
+
+  /** The fingerprints in the message of a notice. Releases up to 0.5.0 send none. */
+  static List<String> rootKeysIn(String notice) {
+    return Stream.of(notice.split(" ")).skip(1).toList();
   }
 
   private CompletionStage<Answer> noticeIfRemoved(Call call, long appliedByCaller, Answer notice) {

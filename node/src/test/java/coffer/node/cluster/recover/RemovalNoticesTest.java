@@ -6,6 +6,7 @@ import coffer.node.peer.PeerHandler.Answer;
 import coffer.node.peer.PeerHandler.Call;
 import coffer.node.peer.tls.NodeName;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,9 +38,15 @@ final class RemovalNoticesTest {
             _ -> false,
             _ -> absent,
             () -> 7,
-            _ -> actsAsMember);
+            _ -> actsAsMember,
+            List.of("new", "old"));
     var call = new Call(new NodeName("c", "z", "n"), "", body.getBytes(StandardCharsets.UTF_8));
     var answer = notices.handle(call).toCompletableFuture().join();
     assertEquals(status, answer instanceof Answer.Refused refused ? refused.status() : 200);
+    assertEquals(
+        status == 410 ? List.of("new", "old") : List.of(),
+        answer instanceof Answer.Refused refused
+            ? RemovalNotices.rootKeysIn(refused.message())
+            : List.of());
   }
 }
