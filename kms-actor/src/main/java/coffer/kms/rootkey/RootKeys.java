@@ -140,7 +140,7 @@ public final class RootKeys {
               + file
               + (Files.exists(file) ? " is not a regular file" : " does not exist"));
     }
-    if (!PrivateFile.isOwnerOnly(file)) {
+    if (!PrivateFile.isOwnerOnly(file) && !ServiceCredential.is(file)) {
       throw new RootKeyException(
           "the root key file " + file + " is accessible by other users: chmod 600 " + file);
     }

@@ -9,7 +9,7 @@ import coffer.node.config.seal.TransitKey;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -63,12 +63,22 @@ final class SealSettings {
     return new Pkcs11Key(
         new Pkcs11Key.Settings(
             path(pkcs11.require("module")),
-            pkcs11
-                .find("slot")
-                .map(slot -> OptionalInt.of(slot.number(0, Integer.MAX_VALUE)))
-                .orElse(OptionalInt.empty()),
+            pkcs11.find("slot").map(SealSettings::slot).orElse(OptionalLong.empty()),
             text(pkcs11.require("key")),
             secret(pkcs11, "pin-file", "COFFER_SEAL_PIN")));
+  }
+
+  /** An unsigned number of 64 bits. Tools print it in decimal or in hex. */
+  private static OptionalLong slot(Setting setting) {
+    var text = setting.text();
+    try {
+      return OptionalLong.of(
+          text.startsWith("0x")
+              ? Long.parseUnsignedLong(text.substring(2), 16)
+              : Long.parseUnsignedLong(text));
+    } catch (NumberFormatException notOne) {
+      throw setting.invalid("the id of a slot, such as 1 or 0x1f, of up to 64 bits");
+    }
   }
 
   private WrappingKey transit(Section transit) {
@@ -84,11 +94,12 @@ final class SealSettings {
 
   private WrappingKey kms(Section kms) {
     var region = text(kms.require("region"));
+    var domain = region.startsWith("cn-") ? "amazonaws.com.cn" : "amazonaws.com";
     return new KmsKey(
         new KmsKey.Settings(
             kms.find("url")
                 .map(url -> url(kms, url))
-                .orElseGet(() -> URI.create("https://kms." + region + ".amazonaws.com")),
+                .orElseGet(() -> URI.create("https://kms." + region + "." + domain)),
             region,
             text(kms.require("key")),
             file(kms, "credentials-file"),

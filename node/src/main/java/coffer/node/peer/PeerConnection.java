@@ -146,10 +146,11 @@ final class PeerConnection {
   }
 
   /** Whether it can be used for another exchange; must not be called during one. */
-  boolean usable(long idleSecondsMax, long ageSecondsMax) {
+  boolean usable(long idleSecondsMax, long ageSecondsMax, long bytesMax) {
     return fresh(idleSecondsMax)
         && System.nanoTime() - dialled < TimeUnit.SECONDS.toNanos(ageSecondsMax)
         && current.getAsBoolean()
+        && secured.bytesUnderOneKey() < bytesMax
         && silent();
   }
 

@@ -19,6 +19,12 @@ final class PeerPool {
   /** Limits how long a connection can outlive its certificates. */
   private static final long AGE_SECONDS_MAX = 600;
 
+  /**
+   * BoringSSL never updates the keys of a connection, and RFC 8446, 5.5 allows one key of AES-GCM
+   * about 360 GiB. The rest is room for the exchange that passes this limit.
+   */
+  private static final long BYTES_MAX = 128L << 30;
+
   private final Traffic traffic;
   private final ConcurrentLinkedDeque<PeerConnection> idle = new ConcurrentLinkedDeque<>();
   private final Semaphore places;
@@ -142,7 +148,7 @@ final class PeerPool {
   }
 
   private static boolean usable(PeerConnection connection) {
-    return connection.usable(IDLE_SECONDS_MAX, AGE_SECONDS_MAX);
+    return connection.usable(IDLE_SECONDS_MAX, AGE_SECONDS_MAX, BYTES_MAX);
   }
 
   /** Closes connections that were idle for too long. */

@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SocketChannel;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
@@ -29,6 +30,9 @@ final class TlsChannel extends InputStream {
   private final SSLEngine engine;
   private final Records records;
   private final ByteBuffer plain = ByteBuffer.allocate(RECORD_BYTES).flip();
+
+  private final AtomicLong sent = new AtomicLong();
+  private final AtomicLong received = new AtomicLong();
 
   /**
    * @param engine new, or one that has consumed all that was read from the socket
@@ -59,6 +63,11 @@ final class TlsChannel extends InputStream {
     }
   }
 
+  /** How many bytes the more used of the keys for the two directions has protected. */
+  long bytesUnderOneKey() {
+    return Math.max(sent.get(), received.get());
+  }
+
   private void runTasks() {
     for (var task = engine.getDelegatedTask(); task != null; task = engine.getDelegatedTask()) {
       task.run();
@@ -85,6 +94,7 @@ final class TlsChannel extends InputStream {
         }
       } while (parts[parts.length - 1].hasRemaining() && batch.remaining() >= 2 * RECORD_BYTES);
       batch.flip();
+      sent.addAndGet(batch.remaining());
       while (batch.hasRemaining()) {
         socket.write(batch);
       }
@@ -165,7 +175,9 @@ final class TlsChannel extends InputStream {
     if (!records.hasReceived()) {
       return false;
     }
+    int before = into.position();
     var result = records.decrypt(into);
+    received.addAndGet(into.position() - before);
     if (result.getHandshakeStatus() == HandshakeStatus.NEED_TASK) {
       runTasks();
     }

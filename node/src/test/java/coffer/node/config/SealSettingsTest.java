@@ -56,6 +56,7 @@ final class SealSettingsTest {
         "root-key-seal { transit { url = vault, key = a } } | expected a URL",
         "root-key-seal { transit { url = \"http://v.invalid\", key = a } } | url is not encrypted",
         "root-key-seal.kms { url = \"http://k.invalid\", region = a, key = a } | not encrypted",
+        "root-key-seal { pkcs11 { module = /m.so, key = a, slot = -1 } } | slot = -1",
         "root-key-seal { kms { region = a, kye = b } } | did you mean key?",
         "root-key-seal { pkcs11 { module = /m.so, key = a, slot = x } } | slot = x",
       })
@@ -69,6 +70,11 @@ final class SealSettingsTest {
       textBlock =
           """
           transit { url = "http://v.invalid", allow-http = true, key = a } | at http://v.invalid
+          kms { region = cn-north-1, key = a }                             | north-1.amazonaws.com.cn
+          kms { region = eu-west-1, key = a }                              | eu-west-1.amazonaws.com
+          pkcs11 { module = /m, key = a, slot = 4294967296 }               | slot 4294967296
+          pkcs11 { module = /m, key = a, slot = 18446744073709551615 }     | slot 18446744073709551615
+          pkcs11 { module = /m, key = a, slot = 0x100000000 }              | slot 4294967296
           """)
   void sealIsFoundWhereItsSettingsSay(String group, String end) {
     var source = read("root-key-seal." + group, Map.of()).rootKey();

@@ -16,7 +16,7 @@ import java.security.ProviderException;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.ServiceLoader;
 import javax.crypto.Cipher;
 import javax.crypto.spec.IvParameterSpec;
@@ -43,10 +43,10 @@ public final class Pkcs11Key implements WrappingKey {
    * The settings of a key in a token.
    *
    * @param module the module's shared library
-   * @param slot number of the token's slot; empty for the module's first one
+   * @param slot unsigned id of the token's slot; empty for the module's first one
    * @param key label of the key
    */
-  public record Settings(Path module, OptionalInt slot, String key, Secret pin) {}
+  public record Settings(Path module, OptionalLong slot, String key, Secret pin) {}
 
   /** A token that is logged in. */
   private record Session(Provider provider, Key key) {}
@@ -67,7 +67,9 @@ public final class Pkcs11Key implements WrappingKey {
 
   private String token() {
     return settings.module
-        + (settings.slot.isPresent() ? ", slot " + settings.slot.getAsInt() : "");
+        + (settings.slot.isPresent()
+            ? ", slot " + Long.toUnsignedString(settings.slot.getAsLong())
+            : "");
   }
 
   @Override
@@ -150,11 +152,23 @@ public final class Pkcs11Key implements WrappingKey {
         .orElseThrow(
             () -> new RootKeyException("this Java runtime has no module jdk.crypto.cryptoki"))
         .get()
-        .configure(
-            "--name = coffer\nlibrary = \""
-                + settings.module
-                + "\"\n"
-                + (settings.slot.isPresent() ? "slot = " + settings.slot.getAsInt() + "\n" : ""));
+        .configure("--name = coffer\nlibrary = \"" + settings.module + "\"\n" + slotLine());
+  }
+
+  /** The provider reads ids of 31 bits only, but also finds a slot by its place in the list. */
+  private String slotLine() {
+    if (settings.slot.isEmpty()) {
+      return "";
+    }
+    long id = settings.slot.getAsLong();
+    if (id >= 0 && id <= Integer.MAX_VALUE) {
+      return "slot = " + id + "\n";
+    }
+    int place = Pkcs11Slots.of(settings.module).indexOf(id);
+    if (place < 0) {
+      throw new ProviderException("the module has no such slot");
+    }
+    return "slotListIndex = " + place + "\n";
   }
 
   private RootKeyException wrongPin() {

@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,10 +24,14 @@ final class Pkcs11KeyTest {
   @TempDir private Path folder = Path.of("");
 
   private static Pkcs11Key key(Path module, String label, String pin) {
+    return key(module, OptionalLong.empty(), label, pin);
+  }
+
+  private static Pkcs11Key key(Path module, OptionalLong slot, String label, String pin) {
     return new Pkcs11Key(
         new Pkcs11Key.Settings(
             module,
-            OptionalInt.empty(),
+            slot,
             label,
             Secret.of("pin-file", Optional.empty(), "COFFER_SEAL_PIN", Optional.of(pin))));
   }
@@ -42,6 +46,8 @@ final class Pkcs11KeyTest {
   void keyInTokenWrapsAndEachMistakeIsNamed() throws Throwable {
     Assumptions.assumeTrue(Files.exists(SoftHsm.MODULE), "softhsm2 is not installed");
     SoftHsm.createToken(folder, "1234", "coffer", "other");
+    // The provider finds the module initialized after this.
+    var slot = OptionalLong.of(Pkcs11Slots.of(SoftHsm.MODULE).getFirst());
     // The module refuses the PIN while it is logged in.
     refused("refuses the PIN of COFFER_SEAL_PIN", key(SoftHsm.MODULE, "coffer", "4321"));
     var key = key(SoftHsm.MODULE, "coffer", "1234");
@@ -50,6 +56,8 @@ final class Pkcs11KeyTest {
     assertArrayEquals(KEY, key.unwrap(wrapped));
     assertFalse(Arrays.equals(KEY, key(SoftHsm.MODULE, "other", "1234").unwrap(wrapped)));
     refused("no secret key with the label third", key(SoftHsm.MODULE, "third", "1234"));
+    assertArrayEquals(KEY, key(SoftHsm.MODULE, slot, "coffer", "1234").unwrap(wrapped));
+    refused("no such slot", key(SoftHsm.MODULE, OptionalLong.of(1L << 40), "coffer", "1234"));
   }
 
   @Test
