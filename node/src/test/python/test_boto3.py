@@ -242,6 +242,18 @@ class AccessPoints(unittest.TestCase):
         self.assertEqual("AccessDenied", self.code(self.s3.put_object, Bucket=point, Key="out", Body=b"x"))
         self.assertEqual("AccessDenied", self.code(self.s3.get_object, Bucket=point, Key="in/a"))
 
+    def test_plain_files_are_not_called_encrypted(self):
+        file = {"Bucket": self.create("plain", "fsx:plain")["Alias"], "Key": "a"}
+        answers = [self.s3.put_object(**file, Body=b"file", ServerSideEncryption="aws:fsx")]
+        answers += [self.s3.head_object(**file), self.s3.get_object(**file)]
+        answers.append(self.s3.copy_object(**file | {"Key": "b"}, CopySource=file))
+        answers.append(self.s3.create_multipart_upload(**file))
+        upload = file | {"UploadId": answers[-1]["UploadId"]}
+        answers.append(self.s3.upload_part(**upload, PartNumber=1, Body=b"part"))
+        parts = {"Parts": [{"PartNumber": 1, "ETag": answers[-1]["ETag"]}]}
+        answers.append(self.s3.complete_multipart_upload(**upload, MultipartUpload=parts))
+        self.assertEqual([None] * 7, [answer.get("ServerSideEncryption") for answer in answers])
+
     def test_file_system(self):
         files = self.create("files", "fsx:shared")["Alias"]
         put = self.s3.put_object(Bucket=files, Key="a/b", Body=b"file", ServerSideEncryption="aws:fsx")

@@ -24,7 +24,13 @@ final class PythonClientsIT {
     var settings =
         Files.writeString(
             folder.resolve("coffer.conf"),
-            "file-systems = [{ name = shared, folder = \"" + shared + "\" }]");
+            """
+            file-systems = [
+              { name = shared, folder = "%s", encrypted = true }
+              { name = plain, folder = "%s" }
+            ]
+            """
+                .formatted(shared, Files.createDirectory(folder.resolve("plain"))));
     try (var server =
         StartedServer.embedded("--domain", "s3.coffer.test", "--config", settings.toString())) {
       var wildcard = PythonScript.FOLDER.resolve("wildcard_dns").toString();

@@ -168,6 +168,9 @@ public final class Backup {
           node.call(new NodeCall.Succeeded(new LastBackup(made.id(), made.time().toEpochMilli())));
         }
         backup.nameUnread(made, progress);
+        for (var served : about.servedFolders()) {
+          progress.accept("the backup leaves out the files of the served folder " + served);
+        }
         return made;
       }
     }

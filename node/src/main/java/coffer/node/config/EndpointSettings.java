@@ -3,25 +3,40 @@ package coffer.node.config;
 import coffer.store.bucket.RegionAliases;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Further settings of the port for clients. This record is not part of the Java API, so unlike
  * {@link ClientSettings} it can gain components.
  */
 public record EndpointSettings(
-    DrainSettings drain, RegionAliases regionAliases, Exposure exposure) {
+    DrainSettings drain,
+    RegionAliases regionAliases,
+    Exposure exposure,
+    Set<String> encryptedFileSystems) {
   static final EndpointSettings DEFAULT =
-      new EndpointSettings(DrainSettings.DEFAULT, RegionAliases.NONE, Exposure.DEFAULT);
+      new EndpointSettings(DrainSettings.DEFAULT, RegionAliases.NONE, Exposure.DEFAULT, Set.of());
 
   /**
    * @throws StartException for an invalid value
    */
   static EndpointSettings of(SettingsFile file, Environment environment, Exposure exposure) {
-    return new EndpointSettings(DrainSettings.of(file, environment), aliases(file), exposure);
+    return new EndpointSettings(
+        DrainSettings.of(file, environment), aliases(file), exposure, encrypted(file));
   }
 
   EndpointSettings with(Exposure other) {
-    return new EndpointSettings(drain, regionAliases, other);
+    return new EndpointSettings(drain, regionAliases, other, encryptedFileSystems);
+  }
+
+  /** Coffer cannot see through all layers below a file system, so it takes the operator's word. */
+  private static Set<String> encrypted(SettingsFile file) {
+    return file.find("file-systems").map(Setting::list).orElse(List.of()).stream()
+        .map(entry -> Section.in(entry, SettingsFile.FILE_SYSTEM))
+        .filter(entry -> entry.find("encrypted").map(Setting::flag).orElse(false))
+        .map(entry -> entry.require("name").text())
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   private static RegionAliases aliases(SettingsFile file) {

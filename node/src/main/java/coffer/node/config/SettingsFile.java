@@ -112,7 +112,7 @@ final class SettingsFile {
           Map.entry(UpkeepSettings.REPAIR, UpkeepSettings.REPAIR_NAMES),
           Map.entry(UpkeepSettings.SCRUB, UpkeepSettings.SCRUB_NAMES));
 
-  static final Set<String> FILE_SYSTEM = Set.of("name", "folder");
+  static final Set<String> FILE_SYSTEM = Set.of("name", "folder", "encrypted");
 
   private static final int METRICS_BUCKETS_MAX = 10_000;
 

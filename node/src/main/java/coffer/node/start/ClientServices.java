@@ -413,6 +413,7 @@ final class ClientServices {
           new ServedFolders(
               settings.account(),
               settings.fileSystems(),
+              endpoint.encryptedFileSystems(),
               Materializer.matFromSystem(base.system()),
               clock);
       stopWith.accept("file systems", folders);

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.time.Clock;
+import java.util.Set;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.stream.Materializer;
 
@@ -35,7 +36,8 @@ final class JoinTrial {
     if (!settings.fileSystems().isEmpty()) {
       var streams = Materializer.matFromSystem(system);
       try {
-        new ServedFolders(settings.account(), settings.fileSystems(), streams, opened.clock())
+        new ServedFolders(
+                settings.account(), settings.fileSystems(), Set.of(), streams, opened.clock())
             .close();
       } catch (IOException failed) {
         throw new StartException(Reason.of(failed));

@@ -1,5 +1,6 @@
 package coffer.node.start;
 
+import coffer.http.s3.accesspoint.AccessPoints;
 import coffer.kms.rootkey.RootKey;
 import coffer.node.backup.service.BackupService;
 import coffer.node.config.DataFolder;
@@ -7,10 +8,12 @@ import coffer.node.config.MirrorPaths;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.RootCredentials;
 import coffer.node.folder.part.Part;
+import coffer.node.index.IndexNode;
 import coffer.node.storage.drive.DriveStatus;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** The start of a node's {@link BackupService}, on its socket and towards other nodes. */
 final class NodeBackups {
@@ -46,6 +49,7 @@ final class NodeBackups {
             folder.clusterId(),
             folder.nodeId(),
             settings,
+            () -> servedFolders(settings, base.index()),
             base.index(),
             base.blobs(),
             base.disk(),
@@ -54,6 +58,18 @@ final class NodeBackups {
             kept.map(RootCredentials::credentials),
             others),
         base.hold());
+  }
+
+  /** Those of other nodes are known by their access points. */
+  private static List<String> servedFolders(NodeSettings settings, IndexNode index) {
+    var places = new TreeMap<String, String>();
+    new AccessPoints(index.keyRing(), index::requireAccessPoints)
+        .list(settings.account())
+        .forEach(point -> point.fileSystem().ifPresent(name -> places.put(name, "another node")));
+    settings.fileSystems().forEach((name, path) -> places.put(name, path.toString()));
+    return places.entrySet().stream()
+        .map(place -> "%s (%s)".formatted(place.getKey(), place.getValue()))
+        .toList();
   }
 
   private static boolean hasMirror(List<DriveStatus> drives) {

@@ -13,22 +13,24 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * An operation on files, whose encryption is that of their file system: {@code aws:fsx} is the only
- * value that clients can ask for, and what they are told.
+ * value that clients can ask for.
+ *
+ * @param encrypted whether the file system is declared to be; otherwise no answer names encryption
  */
-record FileOperation(S3Operation operation) implements S3Operation {
+record FileOperation(S3Operation operation, boolean encrypted) implements S3Operation {
   private static final String FSX = "aws:fsx";
   private static final String OF_SOURCE = "x-amz-copy-source-server-side-encryption";
 
   @Override
   public CompletionStage<S3Response> handle(S3Call call) {
     var request = call.request().with(withoutEncryption(call.request().headers()));
-    return operation
-        .handle(call.with(request))
-        .thenApply(
-            response ->
-                response.headers().containsKey(EncryptionHeaders.ALGORITHM)
-                    ? response.with(EncryptionHeaders.ALGORITHM, FSX)
-                    : response);
+    return operation.handle(call.with(request)).thenApply(this::withEncryptionOfFiles);
+  }
+
+  private S3Response withEncryptionOfFiles(S3Response response) {
+    var headers = new LinkedHashMap<>(response.headers());
+    headers.computeIfPresent(EncryptionHeaders.ALGORITHM, (_, _) -> encrypted ? FSX : null);
+    return new S3Response(response.status(), headers, response.content(), response.audited());
   }
 
   private static Headers withoutEncryption(Headers headers) {

@@ -42,6 +42,7 @@ public final class FileSystemRoutes {
 
   private final AccessPoints points;
   private final Set<String> names;
+  private final Set<String> encrypted;
   private final Optional<Router> router;
 
   /**
@@ -54,6 +55,7 @@ public final class FileSystemRoutes {
       Function<FileSystems, S3Environment> environment) {
     this.points = points;
     this.names = served.map(FileSystems::names).orElse(Set.of());
+    this.encrypted = served.map(FileSystems::encrypted).orElse(Set.of());
     this.router = served.map(environment).map(S3Operations::of).map(Router::new);
   }
 
@@ -83,6 +85,7 @@ public final class FileSystemRoutes {
           "Access points of file systems do not support " + route.operation() + ".",
           Map.of("Method", request.method(), "ResourceType", "ACCESSPOINT"));
     }
-    return Optional.of(route.with(new FileOperation(route.handler())));
+    return Optional.of(
+        route.with(new FileOperation(route.handler(), encrypted.contains(name.get()))));
   }
 }

@@ -296,7 +296,8 @@ final class BackupCalls {
         true,
         storage(search.view().map()),
         true,
-        groups.otherGroups());
+        groups.otherGroups(),
+        node.servedFolders().get());
   }
 
   /** How the blobs of general purpose buckets are stored. */

@@ -207,6 +207,7 @@ public sealed interface NodeCall {
    * @param findsBlobs whether it knows {@link FindBlobs}; absent from earlier releases
    * @param storage how it stores blobs, for example {@code 3 copies}; absent from earlier releases
    * @param otherGroups the ids of the scopes of the groups that are not named like them
+   * @param servedFolders the file systems whose files no backup has, as they are named to people
    */
   record Description(
       String cluster,
@@ -223,10 +224,12 @@ public sealed interface NodeCall {
       boolean findsBlobs,
       @Nullable String storage,
       boolean checksIndex,
-      Map<String, String> otherGroups) {
+      Map<String, String> otherGroups,
+      List<String> servedFolders) {
 
     public Description {
       // Earlier releases send none.
+      servedFolders = servedFolders == null ? List.of() : List.copyOf(servedFolders);
       otherGroups = otherGroups == null ? Map.of() : Map.copyOf(otherGroups);
     }
 

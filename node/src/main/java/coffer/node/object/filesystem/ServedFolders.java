@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import org.apache.pekko.stream.Materializer;
 
 /** The directories of the configuration that access points can serve, held open. */
@@ -20,10 +21,15 @@ public final class ServedFolders implements AutoCloseable {
   /**
    * @param account the account that may create access points for them
    * @param folders the directories by name
+   * @param encrypted the names of those that are declared to be on an encrypted file system
    * @throws IOException with a sentence for the operator
    */
   public ServedFolders(
-      String account, Map<String, Path> folders, Materializer materializer, Clock clock)
+      String account,
+      Map<String, Path> folders,
+      Set<String> encrypted,
+      Materializer materializer,
+      Clock clock)
       throws IOException {
     if (!Files.isDirectory(Path.of("/proc/self/fd"))) {
       throw new IOException("file-systems need Linux with /proc");
@@ -50,6 +56,7 @@ public final class ServedFolders implements AutoCloseable {
         new FileSystems(
             account,
             folders.keySet(),
+            encrypted,
             new FileObjects(trees, threads, bodies),
             new FileUploads(trees, threads, bodies, clock));
   }
