@@ -49,6 +49,9 @@ final class PythonClientsIT {
           var output = new PythonScript(script).run(server, server.endpoint(host));
           assertTrue(output.contains("Ran "), output);
         }
+        var place = folder.resolve("backups").toString();
+        var said = Coffer.run("backup", "--to", place, "--data", server.data().toString());
+        assertTrue(said.contains("served folder shared (" + shared + ")"), said);
       }
     }
   }
