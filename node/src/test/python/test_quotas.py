@@ -216,7 +216,7 @@ class Quotas(unittest.TestCase):
         arn = iam.create_user(UserName="quota-user")["User"]["Arn"]
         key = iam.create_access_key(UserName="quota-user")["AccessKey"]
         keys = Credentials(key["AccessKeyId"], key["SecretAccessKey"])
-        allow = {"Effect": "Allow", "Action": "s3:*BucketQuota", "Resource": f"arn:aws:s3:::{bucket}"}
+        allow = {"Effect": "Allow", "Action": ["s3:GetBucketQuota", "s3:PutBucketQuota"], "Resource": f"arn:aws:s3:::{bucket}"}
         self.assertEqual(403, quota("GET", bucket, keys=keys)[0])
         S3.put_bucket_policy(Bucket=bucket, Policy=json.dumps({"Statement": [{**allow, "Principal": {"AWS": arn}}]}))
         self.assertEqual([200, 403], [quota(method, bucket, keys=keys)[0] for method in ("GET", "DELETE")])

@@ -5,7 +5,7 @@ import re
 from xml.etree import ElementTree
 
 from model_walk.api import ACCOUNT, GUEST, GUEST_ACCOUNT, iam, s3
-from model_walk.of_iam import Sessions, Things, keys_of
+from model_walk.of_iam import Things, keys_of
 from model_walk.walk import fresh
 
 from .requests import ROOT_ARN, allow, deny, document
@@ -63,14 +63,14 @@ def observed(before, after, reply):
     return {effect for effect, evidence in seen.items() if evidence}
 
 
-def denial_problems(request, action):
+def denial_problems(request, action, needed):
     def obeys(reply):
         return request.succeeds(reply) and not reply.has(request.shows[action]) if action in request.shows else reply.refused
 
-    if request.signed and not obeys(request.send(caller(allow("*"), deny(action)))):
+    if request.signed and not obeys(request.send(caller(allow(["*", *needed]), deny(action)))):
         yield f"ignores a Deny of {action} in an identity policy"
     elif undo := request.deny_at_resource(action):
-        reply = request.send(Sessions.caller())
+        reply = request.send(caller(allow(["*", *needed])))
         undo()
         if not obeys(reply):
             yield f"ignores a Deny of {action} in the policy of its resource"
@@ -94,7 +94,7 @@ def suspension_problems(request):
 def request_problems(route, request):
     before = versions(request)
     for action in route.actions:
-        yield from denial_problems(request, action)
+        yield from denial_problems(request, action, route.actions)
     yield from suspension_problems(request)
     if versions(request) != before:
         yield "changes an object although it is denied"

@@ -67,24 +67,17 @@ record Statement(
   }
 
   boolean namesAction(String action) {
-    boolean byNameOnly = allow && isOfAdminApi(action);
-    if (byNameOnly && notActions) {
-      return false;
-    }
     for (var pattern : actions) {
-      if (Wildcard.matchesIgnoringCase(pattern, action) && (!byNameOnly || isOfAdminApi(pattern))) {
+      if (Wildcard.matchesIgnoringCase(pattern, action)
+          && (!needsName(action) || OwnActions.has(pattern))) {
         return !notActions;
       }
     }
-    return notActions;
+    return notActions && !needsName(action);
   }
 
-  /**
-   * Only an Allow that spells out this prefix covers the admin API, so that policies which were
-   * written without it in mind do not.
-   */
-  private static boolean isOfAdminApi(String action) {
-    return action.regionMatches(true, 0, ADMIN_PREFIX, 0, ADMIN_PREFIX.length());
+  private boolean needsName(String action) {
+    return allow && OwnActions.has(action);
   }
 
   private boolean namesResource(AccessRequest request) {

@@ -802,7 +802,7 @@ final class ImportIT {
       var user = Map.of("UserName", "writer");
       root.query("iam", "CreateUser", user);
       var policy =
-          "{\"Version\":\"2012-10-17\",\"Statement\":{\"Effect\":\"Allow\",\"NotAction\":\"s3:ImportObject\",\"Resource\":\"*\"}}";
+          "{\"Version\":\"2012-10-17\",\"Statement\":{\"Effect\":\"Allow\",\"Action\":\"s3:*\",\"Resource\":\"*\"}}";
       root.query(
           "iam",
           "PutUserPolicy",
@@ -815,7 +815,7 @@ final class ImportIT {
       try (var writer = SignedClient.of(S3Access.of(access))) {
         writer.send("PUT", "/guarded/plain", Map.of());
         var grant =
-            "{\"Statement\":{\"Effect\":\"Allow\",\"Principal\":{\"AWS\":\"arn:aws:iam::000000000000:user/writer\"},\"Action\":\"s3:*\",\"Resource\":\"arn:aws:s3:::guarded/*\"}}";
+            "{\"Statement\":{\"Effect\":\"Allow\",\"Principal\":{\"AWS\":\"arn:aws:iam::000000000000:user/writer\"},\"Action\":\"s3:ImportObject\",\"Resource\":\"arn:aws:s3:::guarded/*\"}}";
         writer.send(
             "PUT",
             "/guarded",

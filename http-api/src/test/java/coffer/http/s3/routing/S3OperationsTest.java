@@ -98,7 +98,9 @@ final class S3OperationsTest {
   private static boolean isDenied(Route route, String actions) {
     var policy =
         "{\"Version\":\"2012-10-17\",\"Statement\":["
-            + "{\"Effect\":\"Allow\",\"Action\":\"s3:*\",\"Resource\":\"*\"},"
+            + "{\"Effect\":\"Allow\",\"Action\":[\"s3:*\",\"s3:"
+            + route.actions().replace(", ", "\",\"s3:")
+            + "\"],\"Resource\":\"*\"},"
             + "{\"Effect\":\"Deny\",\"Action\":[\""
             + actions
             + "\"],\"Resource\":\"*\"}]}";

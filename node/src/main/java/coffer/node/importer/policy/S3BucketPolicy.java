@@ -14,8 +14,6 @@ import java.util.stream.Stream;
 
 /** The statements of a bucket policy with the meaning that AWS gives them. */
 record S3BucketPolicy(Consumer<PolicyDocument> rules, String account, Findings findings) {
-  /** Coffer's own actions, which no wildcard of another store was meant to allow. */
-  private static final List<String> RESERVED = List.of("s3:ImportObject", "s3:PutBucketQuota");
 
   private static final Pattern ACCOUNT = Pattern.compile("(?<=[\":])[0-9]{12}(?=[\":])");
 
@@ -52,7 +50,7 @@ record S3BucketPolicy(Consumer<PolicyDocument> rules, String account, Findings f
             found ->
                 findings.notes.add(
                     "it names the account " + found.group() + ", which is not the bucket's"));
-    return Optional.of(allow ? withoutReserved(statement) : statement);
+    return Optional.of(statement);
   }
 
   private static boolean exists(String pattern) {
@@ -61,27 +59,5 @@ record S3BucketPolicy(Consumer<PolicyDocument> rules, String account, Findings f
 
   private static Stream<String> known() {
     return S3Table.TABLE.actionNames().stream().map(name -> "s3:" + name);
-  }
-
-  /** Only {@code s3:*} has a short form without them; other patterns are reported. */
-  private ObjectNode withoutReserved(ObjectNode statement) {
-    var actions = PolicyJson.texts(statement.path("Action"));
-    if (actions.contains("s3:*") || actions.contains("*")) {
-      statement.remove("Action");
-      RESERVED.forEach(statement.putArray("NotAction")::add);
-      findings.notes.add("s3:* does not include " + String.join(" and ", RESERVED));
-      return statement;
-    }
-    var excepted = PolicyJson.texts(statement.path("NotAction"));
-    for (var name : RESERVED) {
-      if (excepted.isEmpty() ? covers(actions, name) : !covers(excepted, name)) {
-        findings.notes.add("an Allow also covers Coffer's own action " + name);
-      }
-    }
-    return statement;
-  }
-
-  private static boolean covers(List<String> patterns, String action) {
-    return patterns.stream().anyMatch(pattern -> Wildcard.matchesIgnoringCase(pattern, action));
   }
 }
