@@ -136,8 +136,6 @@ public final class Gateway {
    *     requests with Signature Version 4, as on AWS
    * @param kmsPartsRequireDecrypt whether the parts of such objects take {@code kms:Decrypt}, as on
    *     AWS
-   * @param tagsGrantWithoutAbac whether the tags of a bucket grant access before ABAC is enabled
-   *     for it
    * @param regionAliases other regions that S3 requests may name
    */
   public record Settings(
@@ -148,7 +146,6 @@ public final class Gateway {
       List<String> domains,
       boolean kmsRequiresSigV4,
       boolean kmsPartsRequireDecrypt,
-      boolean tagsGrantWithoutAbac,
       RegionAliases regionAliases) {}
 
   public Gateway(Dependencies parts) {
@@ -226,8 +223,7 @@ public final class Gateway {
             parts.keys(),
             shared.region(),
             shared.clock(),
-            parts.points(),
-            settings.tagsGrantWithoutAbac());
+            parts.points());
     return new S3Environment(
         buckets,
         objects,

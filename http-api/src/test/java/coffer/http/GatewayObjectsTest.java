@@ -264,7 +264,6 @@ final class GatewayObjectsTest {
             List.of("example.org"),
             asOnAws,
             asOnAws,
-            false,
             RegionAliases.NONE));
   }
 

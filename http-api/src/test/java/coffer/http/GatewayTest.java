@@ -109,7 +109,6 @@ final class GatewayTest {
                 List.of("example.org"),
                 false,
                 false,
-                true,
                 RegionAliases.NONE),
             monitoring);
   }

@@ -85,18 +85,6 @@ public enum Leniency {
       "`400 InvalidArgument`. As with SSE-C, Coffer exempts clients at a loopback address, unless a"
           + " proxy forwards their requests."),
 
-  KMS_WITHOUT_SIGV4(
-      Area.ENCRYPTION,
-      "The same without Signature Version 4",
-      "It is allowed in stores created by 0.1.0 or 0.2.0.",
-      "It is refused, unless you set `kms-requires-sigv4 = false`."),
-
-  KMS_PARTS_WITHOUT_DECRYPT(
-      Area.ENCRYPTION,
-      "Parts of such an object from a caller without `kms:Decrypt`",
-      "They are accepted in stores created by 0.3.0 or earlier.",
-      "`403 AccessDenied`, unless you set `kms-parts-require-decrypt = false`."),
-
   UPDATE_OF_DSSE(
       Area.ENCRYPTION,
       "UpdateObjectEncryption of a DSSE-KMS object",
@@ -139,18 +127,6 @@ public enum Leniency {
       "`ObjectLegalHold` events and MinIO's [event names](events.md#names) in a rule for a queue",
       "They are accepted.",
       "`400 InvalidArgument`"),
-
-  UNBLOCKED_NEW_BUCKET(
-      Area.S3,
-      "Public access block of a new bucket",
-      "It is absent in stores created by 0.1.0.",
-      "All four settings are on, unless you set `new-buckets-unblocked = true`."),
-
-  BUCKET_TAGS_WITHOUT_ABAC(
-      Area.S3,
-      "Tags of a bucket whose [ABAC status](s3-api.md#access-by-bucket-tags) was never set",
-      "They grant access in stores created by 0.1.0 or 0.2.0.",
-      "They grant nothing."),
 
   NUL_IN_KEY(
       Area.S3,

@@ -4,9 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.leniency.BothModes;
-import coffer.leniency.Leniency;
-import coffer.leniency.Strictness;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.config.StartException;
 import coffer.node.folder.part.Part;
@@ -54,11 +51,9 @@ final class UpgradeIT {
     assertEquals(identity, Files.readString(data.resolve("identity")));
   }
 
-  @BothModes(Leniency.UNBLOCKED_NEW_BUCKET)
-  void strictNodeBlocksPublicAccessInAStoreOfTheFirstRelease(Strictness mode, @TempDir Path folder)
-      throws Exception {
-    var options = mode == Strictness.STRICT ? new String[] {"--strict"} : new String[0];
-    try (var server = StartedServer.embeddedIn(StoredData.unpack("7904da4", folder), options);
+  @Test
+  void storeOfTheFirstReleaseBlocksPublicAccessInNewBuckets(@TempDir Path folder) throws Exception {
+    try (var server = StartedServer.embeddedIn(StoredData.unpack("7904da4", folder));
         var s3 = server.s3()) {
       s3.createBucket(create -> create.bucket("after-the-upgrade"));
       var block =
@@ -71,7 +66,7 @@ final class UpgradeIT {
                   "/after-the-upgrade?publicAccessBlock",
                   Map.of(),
                   new byte[0]);
-      assertEquals(mode == Strictness.STRICT ? 200 : 404, block.statusCode(), block.body());
+      assertEquals(200, block.statusCode(), block.body());
     }
   }
 

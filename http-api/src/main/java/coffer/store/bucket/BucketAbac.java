@@ -23,15 +23,9 @@ public final class BucketAbac {
     return isEnabled(bucket) ? ENABLED : DISABLED;
   }
 
-  /**
-   * Whether the bucket's tags can give access. A Deny by tags holds in any case.
-   *
-   * @param byDefault the answer for buckets whose status has never been set: true in stores of
-   *     earlier releases, where tags always counted
-   */
-  public static boolean tagsGrant(Bucket bucket, boolean byDefault) {
-    return bucket.kind() == BucketKind.DIRECTORY
-        || bucket.document(DOCUMENT).map(ENABLED::equals).orElse(byDefault);
+  /** Whether the bucket's tags can give access. A Deny by tags holds in any case. */
+  public static boolean tagsGrant(Bucket bucket) {
+    return bucket.kind() == BucketKind.DIRECTORY || isEnabled(bucket);
   }
 
   /** Returns the bucket with another status. */

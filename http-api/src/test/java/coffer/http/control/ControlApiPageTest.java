@@ -29,14 +29,7 @@ final class ControlApiPageTest {
     var region = "us-east-1";
     var access =
         new Access(
-            buckets,
-            new Permissions(),
-            Samples.NO_OBJECTS,
-            new FakeKeys(),
-            region,
-            clock,
-            points,
-            true);
+            buckets, new Permissions(), Samples.NO_OBJECTS, new FakeKeys(), region, clock, points);
     var operations =
         new ArrayList<>(
             ControlOperations.of(

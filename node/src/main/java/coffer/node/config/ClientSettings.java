@@ -13,9 +13,9 @@ import java.util.stream.Stream;
  * How clients reach a node.
  *
  * @param certificate empty for none, or one of the cluster's own authority
- * @param kmsRequiresSigV4 see {@code Gateway.Settings}; empty for the default of the store
+ * @param kmsRequiresSigV4 see {@code Gateway.Settings}; empty for true
  * @param signOn empty without single sign-on
- * @param kmsPartsRequireDecrypt see {@code Gateway.Settings}; empty for the default of the store
+ * @param kmsPartsRequireDecrypt see {@code Gateway.Settings}; empty for true
  */
 public record ClientSettings(
     Optional<OperatorCertificate> certificate,

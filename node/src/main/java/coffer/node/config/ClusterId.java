@@ -10,11 +10,9 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
 /**
- * The id of a cluster: 32 hex digits that never change. It also tells every node, including those
- * that join later or are restored, which defaults the cluster was created with. The first two
- * changes of the defaults have each made eight more digits, from the end, the CRC32C of those
- * before them. The third has put a fixed mark before these. In older clusters the digits are
- * random.
+ * The id of a cluster: 32 hex digits that never change. It ends in a mark and two CRC32Cs, each of
+ * the digits before it. They tell every node, including those that join later or are restored, how
+ * the cluster's first blobs were placed. Nodes of 0.5.0 also take their defaults from them.
  */
 final class ClusterId {
   private static final int RANDOM_BYTES = 5;
@@ -63,21 +61,12 @@ final class ClusterId {
     return written.strip().toLowerCase(Locale.ROOT);
   }
 
-  /** Whether new buckets of the cluster block public access by default. */
-  static boolean blocksPublicAccess(String id) {
-    return hasChecksumAt(id, CHECKSUMS_AT + CHECKSUM_DIGITS);
-  }
-
   /**
-   * Whether the cluster was created after commit 3bcc319, and so has the stricter defaults of AWS.
+   * Whether the cluster has had layouts from its creation. The blobs of an older one lie where
+   * their hash has put them, until the operator has them moved.
    */
-  static boolean hasStrictDefaults(String id) {
-    return blocksPublicAccess(id) && hasChecksumAt(id, CHECKSUMS_AT);
-  }
-
-  /** Whether the cluster was created after 0.3.0, so that parts need kms:Decrypt by default. */
-  static boolean partsRequireDecrypt(String id) {
-    return hasStrictDefaults(id) && id.startsWith(MARK, 2 * RANDOM_BYTES);
+  static boolean isCodedFromBirth(String id) {
+    return hasChecksumAt(id, CHECKSUMS_AT) && hasChecksumAt(id, CHECKSUMS_AT + CHECKSUM_DIGITS);
   }
 
   private static boolean hasChecksumAt(String id, int at) {

@@ -283,19 +283,9 @@ public final class DataFolder implements AutoCloseable {
     return identity.cluster();
   }
 
-  /** See {@link ClusterId#blocksPublicAccess}. */
-  public boolean blocksPublicAccess() {
-    return ClusterId.blocksPublicAccess(identity.cluster());
-  }
-
-  /** See {@link ClusterId#partsRequireDecrypt}. */
-  public boolean partsRequireDecrypt() {
-    return ClusterId.partsRequireDecrypt(identity.cluster());
-  }
-
-  /** See {@link ClusterId#hasStrictDefaults}. */
-  public boolean hasStrictDefaults() {
-    return ClusterId.hasStrictDefaults(identity.cluster());
+  /** See {@link ClusterId#isCodedFromBirth}. */
+  public boolean isCodedFromBirth() {
+    return ClusterId.isCodedFromBirth(identity.cluster());
   }
 
   /** The id of the node: 32 hex digits, unique to this folder. */

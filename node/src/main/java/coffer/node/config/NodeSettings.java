@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * @param fileSystems the directories that access points can serve, by name
  * @param indexCache limit of the cache of index rows, in bytes
  * @param strictSessions see {@code Gateway.Settings}
- * @param newBucketsUnblocked see {@code Gateway.Settings}; empty for the default of the cluster
+ * @param newBucketsUnblocked see {@code Gateway.Settings}; empty for false
  * @param newBucketOwnership see {@code Gateway.Settings}
  * @param cluster empty for a standalone node, and for one whose data folder has its place in the
  *     cluster

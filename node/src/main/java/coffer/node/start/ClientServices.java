@@ -32,7 +32,6 @@ import coffer.node.config.EndpointSettings;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
-import coffer.node.config.StoreDefaults;
 import coffer.node.folder.mirror.Mirrors;
 import coffer.node.index.GroupBlobLists;
 import coffer.node.index.erasure.Eraser;
@@ -251,7 +250,6 @@ final class ClientServices {
     var notifications = new Notifications(List.of(queues.access(), webhooks), listeners);
     var jobRows = index.jobRows();
     var jobs = new Jobs(jobRows);
-    var defaults = StoreDefaults.of(folder).in(settings.clients().strictness());
     var gateway =
         new Gateway(
             new Gateway.Dependencies(
@@ -267,15 +265,11 @@ final class ClientServices {
                 new Gateway.Settings(
                     this::zones,
                     settings.strictSessions(),
-                    settings.newBucketsUnblocked().orElse(!defaults.blocksPublicAccess()),
+                    settings.newBucketsUnblocked().orElse(false),
                     settings.newBucketOwnership(),
                     settings.domains(),
-                    settings.clients().kmsRequiresSigV4().orElse(defaults.kmsRequiresSigV4()),
-                    settings
-                        .clients()
-                        .kmsPartsRequireDecrypt()
-                        .orElse(defaults.kmsPartsRequireDecrypt()),
-                    !defaults.tagsRequireAbac(),
+                    settings.clients().kmsRequiresSigV4().orElse(true),
+                    settings.clients().kmsPartsRequireDecrypt().orElse(true),
                     endpoint.regionAliases()),
                 notifications,
                 queues.queues().with(principals),

@@ -134,7 +134,7 @@ record OpenedFolder(
                 index,
                 drives::status,
                 calls,
-                folder.hasStrictDefaults(),
+                folder.isCodedFromBirth(),
                 settings.upkeep().outAfter(),
                 settings.upkeep().minRedundancy(),
                 time.dates()),

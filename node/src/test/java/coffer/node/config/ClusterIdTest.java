@@ -8,31 +8,16 @@ import org.junit.jupiter.api.Test;
 
 final class ClusterIdTest {
   @Test
-  void idEncodesPublicAccessDefault() {
+  void idTellsWhetherTheClusterBeganWithLayouts() {
     var id = ClusterId.generate();
-    assertEquals(32, id.length());
-    assertTrue(ClusterId.blocksPublicAccess(id));
-    assertFalse(ClusterId.blocksPublicAccess("0123456789abcdef0123456789abcdef"));
-    assertFalse(ClusterId.blocksPublicAccess("short"));
-  }
-
-  @Test
-  void onlyNewIdsHaveStrictDefaults() {
+    var ofRelease030 = "0123456789abcdef42d3119ee92b2094";
     var ofCommit3bcc319 = "0123456789abcdef01234567b89cb448";
 
-    assertTrue(ClusterId.hasStrictDefaults(ClusterId.generate()));
-    assertTrue(ClusterId.blocksPublicAccess(ofCommit3bcc319));
-    assertFalse(ClusterId.hasStrictDefaults(ofCommit3bcc319));
-    assertFalse(ClusterId.hasStrictDefaults("0123456789abcdef0123456789abcdef"));
-    assertFalse(ClusterId.hasStrictDefaults("short"));
-  }
-
-  @Test
-  void partsRequireDecryptOnlyInNewStores() {
-    var ofRelease030 = "0123456789abcdef42d3119ee92b2094";
-
-    assertTrue(ClusterId.partsRequireDecrypt(ClusterId.generate()));
-    assertTrue(ClusterId.hasStrictDefaults(ofRelease030));
-    assertFalse(ClusterId.partsRequireDecrypt(ofRelease030));
+    assertEquals(32, id.length());
+    assertTrue(ClusterId.isCodedFromBirth(id));
+    assertTrue(ClusterId.isCodedFromBirth(ofRelease030));
+    assertFalse(ClusterId.isCodedFromBirth(ofCommit3bcc319));
+    assertFalse(ClusterId.isCodedFromBirth("0123456789abcdef0123456789abcdef"));
+    assertFalse(ClusterId.isCodedFromBirth("short"));
   }
 }

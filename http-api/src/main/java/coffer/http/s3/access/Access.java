@@ -42,8 +42,6 @@ public final class Access {
    * @param objects the look-up of objects whose tags or ACL decide
    * @param keys the look-up of KMS keys, for policies with conditions on them
    * @param points the access points, through which requests may address buckets
-   * @param tagsGrantWithoutAbac whether a bucket's tags give access while its ABAC status is not
-   *     set
    */
   public Access(
       Buckets buckets,
@@ -52,13 +50,12 @@ public final class Access {
       S3Keys keys,
       String region,
       Clock clock,
-      AccessPoints points,
-      boolean tagsGrantWithoutAbac) {
+      AccessPoints points) {
     var server = new ServerContext(clock, region, keys, points);
     this.buckets = buckets;
     this.points = points;
     this.keys = keys;
-    this.pointAccess = new AccessPointAccess(server, permissions, tagsGrantWithoutAbac);
+    this.pointAccess = new AccessPointAccess(server, permissions);
     this.general = new GeneralPurposeAccess(objects, pointAccess);
     this.directory = new DirectoryBucketAccess(pointAccess);
   }

@@ -20,12 +20,10 @@ import java.util.Optional;
 final class AccessPointAccess {
   private final ServerContext server;
   private final Permissions permissions;
-  private final boolean tagsGrantWithoutAbac;
 
-  AccessPointAccess(ServerContext server, Permissions permissions, boolean tagsGrantWithoutAbac) {
+  AccessPointAccess(ServerContext server, Permissions permissions) {
     this.server = server;
     this.permissions = permissions;
-    this.tagsGrantWithoutAbac = tagsGrantWithoutAbac;
   }
 
   /**
@@ -43,9 +41,7 @@ final class AccessPointAccess {
       return Refusal.PLAIN;
     }
     return BucketTags.refusal(
-        bucket,
-        BucketAbac.tagsGrant(bucket, tagsGrantWithoutAbac),
-        tags -> refusal(call, bucket, point, tags, asked));
+        bucket, BucketAbac.tagsGrant(bucket), tags -> refusal(call, bucket, point, tags, asked));
   }
 
   private Optional<Refusal> refusal(

@@ -75,7 +75,7 @@ public final class DeliveryAccess {
             && BucketAcl.of(target).permitsLogDelivery();
     return BucketTags.refusal(
             target,
-            BucketAbac.tagsGrant(target, false),
+            BucketAbac.tagsGrant(target),
             tags ->
                 permissions.refusal(
                     KEYS.request(

@@ -40,8 +40,7 @@ final class AccessPointAccessTest {
           new FakeKeys(),
           "us-east-1",
           Clock.fixed(Samples.NOW, ZoneOffset.UTC),
-          points,
-          true);
+          points);
 
   private static String allow(String action, String resource, String condition) {
     return "{\"Version\":\"2012-10-17\",\"Statement\":[{\"Effect\":\"Allow\",\"Principal\":\"*\","

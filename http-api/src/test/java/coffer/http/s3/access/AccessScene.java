@@ -41,8 +41,7 @@ public final class AccessScene {
           new FakeKeys(),
           "us-east-1",
           Clock.fixed(Samples.NOW, ZoneOffset.UTC),
-          points,
-          false);
+          points);
 
   /** A policy of statements without their braces, with single quotes for double ones. */
   public static String policy(String... statements) {

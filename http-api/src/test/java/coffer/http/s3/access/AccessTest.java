@@ -38,8 +38,7 @@ final class AccessTest {
           new FakeKeys(),
           "us-east-1",
           Clock.fixed(Samples.NOW, ZoneOffset.UTC),
-          EmptyServices.points(),
-          true);
+          EmptyServices.points());
   private final Principal alice = Samples.user("alice");
 
   @BeforeEach
@@ -176,8 +175,7 @@ final class AccessTest {
             new FakeKeys(),
             "us-east-1",
             Clock.fixed(Samples.NOW, ZoneOffset.UTC),
-            EmptyServices.points(),
-            true);
+            EmptyServices.points());
     var statement =
         policy("Allow", "s3:*")
             .replace("}]}", ",\"Condition\":{\"StringEquals\":{\"%s/Team\":\"a\"}}}]}");

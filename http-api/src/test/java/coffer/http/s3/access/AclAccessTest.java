@@ -47,8 +47,7 @@ final class AclAccessTest {
             new FakeKeys(),
             "us-east-1",
             Clock.fixed(Samples.NOW, ZoneOffset.UTC),
-            EmptyServices.points(),
-            true);
+            EmptyServices.points());
     Caller caller =
         account.equals("anonymous")
             ? new Caller.Anonymous()

@@ -53,8 +53,7 @@ final class Tables {
             EmptyServices.sites(),
             EmptyServices.replications(clock),
             Unreachable.of(S3Roles.class),
-            new Access(
-                buckets, new Permissions(), Samples.NO_OBJECTS, keys, region, clock, points, true),
+            new Access(buckets, new Permissions(), Samples.NO_OBJECTS, keys, region, clock, points),
             new EncryptionDecider(keys),
             new Authentication(new ConfiguredIdentities(List.of()), tickets, verifier, false),
             verifier,
