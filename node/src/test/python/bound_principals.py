@@ -7,7 +7,7 @@
 Credentials and region come from the environment.
 
 src/test/resources/data-principals-3bcc319.tar.gz is the data folder of an unchanged build of commit
-3bcc319 after `fill`.
+3bcc319 after `fill`, which then named the third user without creating it.
 """
 
 import json
@@ -88,8 +88,8 @@ def reuse():
 
 def fill():
     principals = [arn(user) for user in (AGAIN, RENAMED, LATER)]
-    IAM.create_user(UserName=AGAIN)
-    IAM.create_user(UserName=RENAMED)
+    for user in (AGAIN, RENAMED, LATER):
+        IAM.create_user(UserName=user)
     for bucket in (BUCKET, POINTED, DENIED):
         S3.create_bucket(Bucket=bucket)
     S3.create_bucket(Bucket=DIRECTORY, CreateBucketConfiguration={
@@ -180,15 +180,15 @@ def judge():
     IAM.update_user(UserName=RENAMED, NewUserName="bound-new")
     same(KINDS, renamed.reaches(), "a renamed user")
     same(False, renamed.reads(DENIED), "a renamed user under a Deny")
-    IAM.create_user(UserName=LATER)
-    later = User(LATER)
-    same(KINDS, later.reaches(), "a user that is younger than the policies")
+    if LATER not in [user["UserName"] for user in IAM.list_users()["Users"]]:
+        IAM.create_user(UserName=LATER)
+    same(KINDS, User(LATER).reaches(), "a user that has not changed, or is younger than the saved policies")
     now = [first_id, arn("bound-new"), arn(LATER)]
     same([now] * 5, shown(), "the policies afterwards")
     grants = KMS.list_grants(KeyId=key_id(GRANTED))["Grants"]
     same(sorted(now), sorted(one["GranteePrincipal"] for one in grants), "the grants")
 
-    principals = [first_id, arn(AGAIN)]
+    principals = [arn("bound-new"), arn(AGAIN)]
     name_in_buckets(principals)
     KMS.put_key_policy(KeyId=key_id(KEY), Policy=key_policy(principals))
     IAM.update_assume_role_policy(RoleName=ROLE, PolicyDocument=document(allow(principals, "sts:AssumeRole")))

@@ -142,15 +142,6 @@ public enum Leniency {
 
   // KMS, IAM and STS
 
-  MISSING_PRINCIPAL(
-      Area.KEYS_AND_IDENTITIES,
-      "A user or role that does not exist, as the principal of a grant or of the policy of a key,"
-          + " bucket, access point, queue or role",
-      "Its ARN means the [next identity](permissions.md#whom-a-policy-names) of that name. The"
-          + " unique ID of a deleted one is accepted.",
-      "The API's error for a malformed policy, or `InvalidArnException` for a grant. Coffer does"
-          + " not check service-linked roles, or accounts that it does not have."),
-
   SESSIONS_END_WITH_KEY(
       Area.KEYS_AND_IDENTITIES,
       "Sessions and temporary credentials that were made from a user's access key",

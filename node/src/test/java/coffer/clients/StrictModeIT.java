@@ -114,10 +114,16 @@ final class StrictModeIT {
     if (mode == Strictness.LENIENT) {
       call.run();
     } else {
-      var refused = assertThrows(AwsServiceException.class, call::run);
-      assertEquals(error, refused.statusCode() + " " + refused.awsErrorDetails().errorCode());
-      assertTrue(refused.getMessage().contains("strict mode"), refused.getMessage());
+      var message = assertRefused(error, call);
+      assertTrue(message.contains("strict mode"), message);
     }
+  }
+
+  /** Returns the message of the error. */
+  private static String assertRefused(String error, Runnable call) {
+    var refused = assertThrows(AwsServiceException.class, call::run);
+    assertEquals(error, refused.statusCode() + " " + refused.awsErrorDetails().errorCode());
+    return String.valueOf(refused.getMessage());
   }
 
   private HttpResponse<String> asRoot(
@@ -566,7 +572,8 @@ final class StrictModeIT {
     return "{\"AWS\": \"" + arn + "\"}";
   }
 
-  @BothModes(Leniency.MISSING_PRINCIPAL)
+  @ParameterizedTest
+  @EnumSource(Strictness.class)
   void policiesAndGrantsNameOnlyIdentitiesThatExist(Strictness mode) throws Exception {
     var here = "arn:aws:iam::000000000000:";
     var missing = here + "role/missing";
@@ -599,13 +606,12 @@ final class StrictModeIT {
               here + "user/gone",
               user,
               "arn:aws:sts::000000000000:assumed-role/missing/one")) {
-        assertRefusedIfStrict(mode, "400 MalformedPolicy", () -> admit.accept(arn));
+        assertRefused("400 MalformedPolicy", () -> admit.accept(arn));
       }
 
       var key = kms.createKey(create -> {}).keyMetadata().keyId();
       var keyPolicy = policy(aws(missing), "kms:*", "*");
-      assertRefusedIfStrict(
-          mode,
+      assertRefused(
           "400 MalformedPolicyDocumentException",
           () ->
               kms.createKey(
@@ -616,19 +622,16 @@ final class StrictModeIT {
                   create ->
                       create.keyId(key).granteePrincipal(arn).operationsWithStrings("Decrypt"));
       grant.accept(here + "user/stored");
-      assertRefusedIfStrict(mode, "400 InvalidArnException", () -> grant.accept(missing));
+      assertRefused("400 InvalidArnException", () -> grant.accept(missing));
 
       var ofQueue = Map.of("Policy", policy(aws(missing), "sqs:ReceiveMessage", "*"));
-      assertRefusedIfStrict(
-          mode,
+      assertRefused(
           "400 InvalidAttributeValue",
           () ->
               sqs.createQueue(create -> create.queueName("named").attributesWithStrings(ofQueue)));
     }
     var trust = policy(aws(missing), "sts:AssumeRole", "*").replace(", \"Resource\": \"*\"", "");
-    assertRefusedIfStrict(
-        mode,
-        "400 MalformedPolicyDocument",
+    var role =
         iam(
             mode,
             "Action",
@@ -636,7 +639,8 @@ final class StrictModeIT {
             "RoleName",
             "trusting",
             "AssumeRolePolicyDocument",
-            trust));
+            trust);
+    assertEquals("MalformedPolicyDocument", RawClient.element(role.body(), "Code"));
   }
 
   @ParameterizedTest

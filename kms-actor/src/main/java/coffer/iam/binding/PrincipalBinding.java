@@ -7,8 +7,6 @@ import coffer.iam.binding.PrincipalElements.Element;
 import coffer.iam.record.Identity;
 import coffer.kms.ring.KeyRing;
 import coffer.kms.ring.RowCodec;
-import coffer.leniency.Leniency;
-import coffer.leniency.Strictness;
 import coffer.policy.BoundArn;
 import coffer.policy.PolicySyntaxException;
 import java.util.ArrayList;
@@ -21,9 +19,10 @@ import java.util.regex.Pattern;
 
 /**
  * Binds the principals of resource policies and grants when they are stored, and shows them as they
- * are now when they are read. An ARN means the user or role that has it at that time, or else the
- * next one to get it. Stored text differs from the submitted only where an ARN has had an earlier
- * holder, see {@link BoundArn}. Reads are local and never block. Thread-safe.
+ * are now when they are read. An ARN means the user or role that has it at that time. In policies
+ * of earlier releases, one that nobody had means the next to get it. Stored text differs from the
+ * submitted only where an ARN has had an earlier holder, see {@link BoundArn}. Reads are local and
+ * never block. Thread-safe.
  *
  * @see <a
  *     href="https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_policies_elements_principal.html">IAM:
@@ -37,7 +36,7 @@ public final class PrincipalBinding {
 
   private final KeyRing ring;
   private final ArnHistory history;
-  private final Strictness strictness;
+  private final boolean checks;
   private final Absence absence;
 
   /** The knowledge of which users and roles do not exist. */
@@ -49,22 +48,26 @@ public final class PrincipalBinding {
 
   /** A binding that accepts the ARNs of identities that do not exist. */
   public PrincipalBinding(KeyRing ring) {
-    this(ring, Strictness.LENIENT, (kind, account, name) -> false);
+    this(ring, false, (kind, account, name) -> false);
   }
 
-  /** A binding that refuses absent identities in strict mode. */
-  public PrincipalBinding(KeyRing ring, Strictness strictness, Absence absence) {
-    this.strictness = strictness;
+  /** A binding that refuses absent identities. */
+  public PrincipalBinding(KeyRing ring, Absence absence) {
+    this(ring, true, absence);
+  }
+
+  private PrincipalBinding(KeyRing ring, boolean checks, Absence absence) {
+    this.checks = checks;
     this.absence = absence;
     this.ring = ring;
     this.history = new ArnHistory(ring);
   }
 
   /**
-   * The text to store for a submitted policy. It may name a deleted user or role by its ID, as
-   * {@link #shownPolicy} does. What is wrong with it otherwise is left for the parser to refuse.
+   * The text to store for a submitted policy. What is wrong with it apart from its principals is
+   * left for the parser to refuse.
    *
-   * @throws PolicySyntaxException for a principal that looks like a present identity but is none
+   * @throws PolicySyntaxException for a principal that does not exist
    * @throws IamException ServiceUnavailable if this node may not know of a deletion yet
    */
   public String boundPolicy(String submitted) {
@@ -117,11 +120,11 @@ public final class PrincipalBinding {
   }
 
   /**
-   * Says why a principal cannot be named in strict mode; empty if it can. A unique ID is either
-   * that of a deleted identity or refused in any mode.
+   * Says why a principal cannot be named; empty if it can. A Deny of a missing one would deny
+   * nobody, and an Allow would go to whoever gets the name later.
    */
   public Optional<String> refusal(String principal) {
-    if (strictness.allows(Leniency.MISSING_PRINCIPAL)) {
+    if (!checks) {
       return Optional.empty();
     }
     boolean missing =
@@ -131,8 +134,7 @@ public final class PrincipalBinding {
                 .filter(arn -> absence.of(arn.kind(), arn.account(), arn.name()))
                 .isPresent();
     return missing
-        ? Optional.of(
-            Strictness.refusal(principal + " is not the ARN of an existing user or role."))
+        ? Optional.of(principal + " is not the ARN of an existing user or role.")
         : Optional.empty();
   }
 

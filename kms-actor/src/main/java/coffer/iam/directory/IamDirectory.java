@@ -14,7 +14,6 @@ import coffer.kms.ring.KeyRing;
 import coffer.kms.ring.KeyRing.Write;
 import coffer.kms.ring.RowCodec;
 import coffer.kms.ring.Stored;
-import coffer.leniency.Strictness;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -46,7 +45,6 @@ public final class IamDirectory {
 
   private final KeyRing ring;
   private final AccountDirectory accounts;
-  private final Strictness strictness;
   private final Map<String, Stored<Identity>> configured = new HashMap<>();
   private final IamTable<Identity> identities;
   private final IamTable<ManagedPolicy> policies;
@@ -62,13 +60,6 @@ public final class IamDirectory {
   }
 
   public IamDirectory(KeyRing ring, List<ConfiguredUser> users, AccountDirectory accounts) {
-    this(ring, users, accounts, Strictness.LENIENT);
-  }
-
-  /** A directory whose {@link #binding} follows the mode of the node. */
-  public IamDirectory(
-      KeyRing ring, List<ConfiguredUser> users, AccountDirectory accounts, Strictness strictness) {
-    this.strictness = strictness;
     this.accounts = accounts;
     this.ring = ring;
     this.identities =
@@ -236,7 +227,7 @@ public final class IamDirectory {
   }
 
   public PrincipalBinding binding() {
-    return new PrincipalBinding(ring, strictness, this::lacks);
+    return new PrincipalBinding(ring, this::lacks);
   }
 
   /** Only the name of a role that every account has, such as that of replication, has a colon. */

@@ -94,10 +94,16 @@ final class PrincipalBindingTest {
   }
 
   @Test
-  void nameThatNobodyHasMeansItsNextHolderOnly() {
+  void nameThatNobodyHasIsRefusedButMeansItsNextHolderWhereItIsStored() {
     iam.createUser("bob");
     iam.call("DeleteUser", "UserName", "bob");
-    var stored = binding.boundPolicy(allowing(BOB));
+    for (var missing : List.of(BOB, arn("user/intren"), ROLE, SESSION)) {
+      for (var element : List.of("Principal", "NotPrincipal")) {
+        var denial = naming("Deny", element, "['%s','%s']".formatted(ACCOUNT, missing));
+        assertThrows(PolicySyntaxException.class, () -> binding.boundPolicy(denial));
+      }
+    }
+    var stored = binding.lenient().boundPolicy(allowing(BOB));
     assertEquals(allowing(BOB), binding.shownPolicy(stored));
     iam.createUser("bob");
     assertEquals(Decision.ALLOW, decision(stored, iam.user("bob")));
@@ -149,20 +155,23 @@ final class PrincipalBindingTest {
   }
 
   @Test
-  void policyThatShowsAnIdCanBePutBackAndGrantsNothingMore() {
+  void idOfADeletedUserIsRefusedAndGrantsNothingInASimulation() {
     var first = iam.createUser("bob");
     iam.recreateUser("bob");
-    var stored = binding.boundPolicy(allowing(first));
+    assertThrows(PolicySyntaxException.class, () -> binding.boundPolicy(allowing(first)));
+    var stored = binding.lenient().boundPolicy(allowing(first));
     assertEquals(Decision.NO_MATCH, decision(stored, iam.user("bob")));
     assertEquals(allowing(first), binding.shownPolicy(stored));
     var both = naming("Allow", "Principal", "['%s','%s']".formatted(first, BOB));
-    assertEquals(Decision.ALLOW, decision(binding.boundPolicy(both), iam.user("bob")));
-    assertEquals(both, binding.shownPolicy(binding.boundPolicy(both)));
+    assertEquals(Decision.ALLOW, decision(binding.lenient().boundPolicy(both), iam.user("bob")));
+    assertEquals(both, binding.shownPolicy(binding.lenient().boundPolicy(both)));
   }
 
   @Test
   void unknownIdIsRefused() {
-    var stored = binding.boundPolicy(allowing("AIDA" + "A".repeat(17)));
+    var submitted = allowing("AIDA" + "A".repeat(17));
+    assertThrows(PolicySyntaxException.class, () -> binding.boundPolicy(submitted));
+    var stored = binding.lenient().boundPolicy(submitted);
     assertThrows(PolicySyntaxException.class, () -> PolicyDocument.parse(stored));
   }
 
@@ -222,7 +231,7 @@ final class PrincipalBindingTest {
     assertEquals(Decision.ALLOW, decision(binding.boundPolicy(allowing(arn)), successor));
     var shown = binding.shownPolicy(stored);
     assertEquals(allowing(named.equals("role") ? first : first + ":one"), shown);
-    assertEquals(shown, binding.shownPolicy(binding.boundPolicy(shown)));
+    assertEquals(shown, binding.shownPolicy(binding.lenient().boundPolicy(shown)));
   }
 
   @Test

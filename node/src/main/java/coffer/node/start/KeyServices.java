@@ -146,9 +146,7 @@ final class KeyServices {
     admission.register(metrics);
     var configured = identities(accounts);
     root = rootUser(folder, rootKey, rootCredentials);
-    var identities =
-        new IamDirectory(
-            index.keyRing(), configured.users(), directory, settings.clients().strictness());
+    var identities = new IamDirectory(index.keyRing(), configured.users(), directory);
     var calls = Gateway.kmsCallListener(metrics, audit, clock, settings.region());
     kms =
         new KmsService(
