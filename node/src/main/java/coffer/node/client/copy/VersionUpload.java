@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.hc.core5.http.io.entity.EntityTemplate;
 
 /**
@@ -78,6 +79,18 @@ public final class VersionUpload {
           parts.stream().allMatch(part -> part.checksum().isPresent())
               ? checksum
               : Optional.empty();
+      // Only an import is sure to go to a Coffer, which takes gaps.
+      parts = checksum.isPresent() && query.isEmpty() ? withoutGaps(parts) : parts;
+    }
+
+    /**
+     * AWS completes an upload with checksums only if its parts are numbered 1, 2, 3 and so on.
+     * Neither the ETag nor the checksum depends on the numbers.
+     */
+    private static List<PartInfo> withoutGaps(List<PartInfo> parts) {
+      return IntStream.range(0, parts.size())
+          .mapToObj(at -> new PartInfo(at + 1, parts.get(at).size(), parts.get(at).checksum()))
+          .toList();
     }
 
     private Optional<Checksum> checksumOf(PartInfo part) {

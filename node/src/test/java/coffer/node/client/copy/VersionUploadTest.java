@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import coffer.node.client.SignedClient;
 import coffer.store.Failure;
 import coffer.store.StoreException;
+import coffer.store.checksum.Checksum;
+import coffer.store.checksum.ChecksumAlgorithm;
 import coffer.store.object.ObjectInfo;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -64,5 +66,19 @@ final class VersionUploadTest {
       server.stop(0);
     }
     assertEquals(List.of("POST[a=1]", "DELETE[]", "POST[a=2]"), seen);
+  }
+
+  @Test
+  void partsWithChecksumsHaveNoGapsExceptInAnImport() {
+    var sum =
+        Optional.of(new Checksum(ChecksumAlgorithm.CRC32, Checksum.Type.COMPOSITE, "AAAAAA=="));
+    var gaps = List.of(new ObjectInfo.PartInfo(2, 5, sum), new ObjectInfo.PartInfo(7, 3, sum));
+    Original unread = (_, _) -> _ -> {};
+    assertEquals(
+        List.of(new ObjectInfo.PartInfo(1, 5, sum), new ObjectInfo.PartInfo(2, 3, sum)),
+        new VersionUpload.Request(Map.of(), Map.of(), 8, gaps, sum, unread).parts());
+    assertEquals(
+        gaps,
+        new VersionUpload.Request(Map.of("import", ""), Map.of(), 8, gaps, sum, unread).parts());
   }
 }
