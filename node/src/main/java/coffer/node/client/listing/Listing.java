@@ -24,6 +24,9 @@ public final class Listing {
   private final Deque<Version> read = new ArrayDeque<>();
   private final NavigableMap<String, History> unlisted = new TreeMap<>(Version.KEY_ORDER);
   private Map<String, String> next = Map.of();
+  private Map<String, String> landmark = Map.of();
+  private Optional<Version> lastRead = Optional.empty();
+  private long pagesRead;
   private boolean ended;
 
   /**
@@ -86,14 +89,28 @@ public final class Listing {
   private Optional<String> nextListed() {
     while (read.isEmpty() && !ended) {
       var page = parse(pages.apply(next));
-      if (!next.isEmpty() && page.next().equals(next)) {
-        throw malformed.apply("a listing returns the same page again and again");
-      }
-      read.addAll(page.versions());
+      requireProgress(page.next());
+      // Some stores begin a page with the entry that its marker names.
+      page.versions().stream().dropWhile(this::endedLastPage).forEach(read::add);
+      lastRead = page.versions().reversed().stream().findFirst();
       next = page.next();
       ended = next.isEmpty();
     }
     return Optional.ofNullable(read.peek()).map(Version::key);
+  }
+
+  private boolean endedLastPage(Version version) {
+    return lastRead.filter(version::equals).isPresent();
+  }
+
+  /** Brent's method finds a circle of any length, and remembers only one marker. */
+  private void requireProgress(Map<String, String> following) {
+    if (!following.isEmpty() && (following.equals(next) || following.equals(landmark))) {
+      throw malformed.apply("a listing returns the same page again and again");
+    }
+    if (Long.bitCount(++pagesRead) == 1) {
+      landmark = following;
+    }
   }
 
   private ListingPage parse(XmlElement page) {

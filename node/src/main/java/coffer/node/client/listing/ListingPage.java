@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A page of ListObjectVersions, ListImportedVersions or ListObjectsV2.
@@ -26,6 +27,10 @@ import java.util.Set;
  */
 record ListingPage(List<Version> versions, Map<String, String> next) {
   private static final Set<String> ENTRIES = Set.of("Contents", "DeleteMarker", "Version");
+
+  /** MinIO appends this and the state of its listing to the key in a marker. */
+  private static final String MINIOS_STATE = "[minio_cache:";
+
   private static final Comparator<Version> BY_KEY =
       Comparator.comparing(Version::key, Version.KEY_ORDER);
 
@@ -43,13 +48,15 @@ record ListingPage(List<Version> versions, Map<String, String> next) {
         versions.add(version);
       }
     }
+    var lastSent = versions.reversed().stream().findFirst();
     if (!sorted) {
       // Some stores list all versions of a page first, and then its delete markers.
       versions.sort(
           BY_KEY.thenComparing(
               Comparator.comparing(Version::isLatest).thenComparing(Version::time).reversed()));
     }
-    return new ListingPage(versions, next(page, encoded));
+    var ends = Stream.concat(versions.reversed().stream().limit(1), lastSent.stream()).toList();
+    return new ListingPage(versions, next(page, encoded, ends));
   }
 
   private static boolean follows(Version version, Version before) {
@@ -57,16 +64,42 @@ record ListingPage(List<Version> versions, Map<String, String> next) {
     return order < 0 || order == 0 && !version.isLatest();
   }
 
-  private static Map<String, String> next(XmlElement page, boolean encoded) {
+  /**
+   * A marker that lies beyond its page would skip keys, so the store's counts only if it names the
+   * page's last key. Older releases of Ceph encode the keys, but not the marker.
+   *
+   * @param ends the last entry in S3's order, and the last in the store's; empty for an empty page
+   */
+  private static Map<String, String> next(XmlElement page, boolean encoded, List<Version> ends) {
     if (!required(page, "IsTruncated").equalsIgnoreCase("true")) {
       return Map.of();
     }
     if (page.name().equals("ListBucketResult")) {
       return Map.of("continuation-token", required(page, "NextContinuationToken"));
     }
-    var key = decoded(required(page, "NextKeyMarker"), encoded);
-    return page.childText("NextVersionIdMarker")
-        .filter(id -> !id.isEmpty())
+    var raw = required(page, "NextKeyMarker");
+    var key = encoded ? PercentCoding.decode(raw, true).orElse(raw) : raw;
+    var id = page.childText("NextVersionIdMarker").filter(text -> !text.isEmpty());
+    if (ends.isEmpty()) {
+      if (!key.equals(raw) && !key.contains(MINIOS_STATE)) {
+        throw malformed("no entries, and a marker that may or may not be encoded");
+      }
+      return after(key, id);
+    }
+    for (var last : ends) {
+      if (key.startsWith(last.key() + MINIOS_STATE)) {
+        return after(key, id);
+      }
+      if (last.key().equals(key) || last.key().equals(raw)) {
+        // Without an id, the next page would begin after all versions of the key.
+        return after(last.key(), id.or(() -> Optional.of(last.id())));
+      }
+    }
+    return after(ends.getFirst().key(), Optional.of(ends.getFirst().id()));
+  }
+
+  private static Map<String, String> after(String key, Optional<String> versionId) {
+    return versionId
         .map(id -> Map.of("key-marker", key, "version-id-marker", id))
         .orElse(Map.of("key-marker", key));
   }

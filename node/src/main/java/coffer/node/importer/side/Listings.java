@@ -3,9 +3,11 @@ package coffer.node.importer.side;
 import coffer.node.client.RemoteFailure;
 import coffer.node.client.listing.Listing;
 import coffer.node.client.listing.Listing.History;
+import coffer.node.config.StartException;
 import coffer.store.StoreException;
 import coffer.store.text.XmlElement;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +19,7 @@ public final class Listings {
   /** The cheapest listing, which shows that a bucket is there. */
   public static final Map<String, String> ONE_KEY = Map.of("list-type", "2", "max-keys", "1");
 
+  private static final int BUCKET_PAGES_MAX = 100_000;
   private static final List<String> SHORTER_PAGES = List.of("1000", "100", "1");
 
   /** A listing that cannot be continued. Other buckets may be readable. */
@@ -30,16 +33,19 @@ public final class Listings {
 
   public static Set<String> buckets(Side side) {
     var names = new TreeSet<String>();
+    var tokens = new HashSet<String>();
     var query = Map.<String, String>of();
     while (true) {
       var page = side.get("/", query).xml("ListAllMyBucketsResult");
-      int before = names.size();
       page.children("Buckets").stream()
           .flatMap(buckets -> buckets.children("Bucket").stream())
           .forEach(bucket -> bucket.childText("Name").ifPresent(names::add));
       var token = page.childText("ContinuationToken").filter(text -> !text.isEmpty());
-      if (token.isEmpty() || names.size() == before) {
+      if (token.isEmpty()) {
         return names;
+      }
+      if (!tokens.add(token.get()) || tokens.size() > BUCKET_PAGES_MAX) {
+        throw new StartException("the list of buckets of " + side + " does not end");
       }
       query = Map.of("continuation-token", token.get());
     }

@@ -5,10 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import coffer.node.config.StartException;
 import coffer.store.text.XmlElement;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class ListingTest {
@@ -74,5 +79,80 @@ final class ListingTest {
   void keysAreOrderedAsTheirBytes() {
     var keys = List.of("a", "a/", "é", "\uffee", "🎉", "🎊", "🎊a");
     assertEquals(keys, keys.reversed().stream().sorted(Version.KEY_ORDER).toList());
+  }
+
+  /** A store with two versions of each key, three in a page, and these markers. */
+  private static Listing paged(
+      List<String> keys, boolean repeatsMarker, Function<String, String> markers) {
+    var rows =
+        keys.stream().flatMap(key -> Stream.of(List.of(key, "2"), List.of(key, "1"))).toList();
+    return new Listing(
+        next -> {
+          var after = next.getOrDefault("key-marker", "").replaceFirst("\\[minio.*", "");
+          int named = rows.indexOf(List.of(after, next.getOrDefault("version-id-marker", "")));
+          var rest =
+              named >= 0
+                  ? rows.subList(repeatsMarker ? named : named + 1, rows.size())
+                  : rows.stream().filter(row -> row.getFirst().compareTo(after) > 0).toList();
+          var xml = new StringBuilder("<EncodingType>url</EncodingType>");
+          for (var row : rest.subList(0, Math.min(3, rest.size()))) {
+            var id = row.getLast();
+            xml.append(entry("Version", encoded(row.getFirst()), id, 1, id.equals("2")));
+          }
+          return rest.size() <= 3
+              ? last(xml.toString())
+              : page(
+                  xml
+                      + "<IsTruncated>true</IsTruncated>"
+                      + markers.apply(rest.get(2).getFirst()).replace("ID", rest.get(2).getLast()));
+        });
+  }
+
+  private static String encoded(String key) {
+    return URLEncoder.encode(key, StandardCharsets.UTF_8);
+  }
+
+  @Test
+  void noMarkerMakesAListingSkipOrRepeatVersions() {
+    List<UnaryOperator<String>> spellings =
+        List.of(ListingTest::encoded, key -> key, key -> encoded(encoded(key)), _ -> "a", _ -> "z");
+    for (var folder : List.of("t/", "t/10%3A00/", "t/a+b/", "t/a b/", "t/100%/", "t/é/")) {
+      var keys = IntStream.range(0, 7).mapToObj(number -> folder + number).toList();
+      var expected = keys.stream().map(key -> key + "[1, 2]").toList();
+      for (var spelling : spellings) {
+        for (var id : List.of("", "<NextVersionIdMarker>ID</NextVersionIdMarker>")) {
+          Function<String, String> markers =
+              key -> "<NextKeyMarker>" + spelling.apply(key) + "</NextKeyMarker>" + id;
+          assertEquals(expected, all(paged(keys, false, markers)), markers.apply(folder));
+          assertEquals(expected, all(paged(keys, true, markers)), markers.apply(folder));
+        }
+      }
+    }
+  }
+
+  @Test
+  void markerOfMinioKeepsItsState() {
+    var marker = "a b[minio_cache:v2,return:]";
+    var page =
+        page(
+            "<IsTruncated>true</IsTruncated><EncodingType>url</EncodingType><NextKeyMarker>"
+                + encoded(marker)
+                + "</NextKeyMarker>"
+                + entry("Version", "a+b", "1", 1, true));
+    assertEquals(Map.of("key-marker", marker), ListingPage.of(page).next());
+  }
+
+  @Test
+  void circleOfPagesAndDoubtfulMarkerOfAnEmptyPageAreRefused() {
+    var more =
+        "<IsTruncated>true</IsTruncated><EncodingType>url</EncodingType><NextKeyMarker>%s</NextKeyMarker>";
+    var circle =
+        new Listing(
+            next ->
+                page(
+                    more.formatted(
+                        (Integer.parseInt(next.getOrDefault("key-marker", "0")) + 1) % 5)));
+    assertThrows(StartException.class, () -> all(circle));
+    assertThrows(StartException.class, () -> ListingPage.of(page(more.formatted("a%3A"))));
   }
 }
