@@ -261,7 +261,7 @@ class Move:
             self.old.put_object(Bucket="hidden", Key=key, Body=b"new")
         expect(self.old.list_objects_v2(Bucket="hidden")["KeyCount"] == 1, "MinIO hides the keys below an object")
         for words in ([], ["--delete", "--skip-hidden-keys"]):
-            said = self.run(*self.command, "--bucket", "hidden", *words)
+            said = self.run(*self.command, "--bucket", "hidden", *words, status=1 if words else 0)
             page = self.new.list_object_versions(Bucket="hidden")
             keys = sorted(one["Key"] for one in page["Versions"] + page["DeleteMarkers"])
             expect(keys == sorted(["a", *HIDDEN_KEYS] * 3), f"Coffer has all their versions after {' '.join(['import', *words])}", said)

@@ -71,7 +71,7 @@ class Differential(unittest.TestCase):
             history.changes.clear()
             history.run(12)
         self.verifies(histories, [self.sides(history) for history in histories])
-        _, said = self.run_import(histories, "--delete")
+        _, said = self.run_import(histories, "--delete", "--max-delete", "100")
         all_sides = [self.sides(history) for history in histories]
         for history, sides in zip(histories, all_sides, strict=True):
             weakened = [key for key, kinds in history.changes.items() if kinds & {"hold", "retain"}]
@@ -141,6 +141,29 @@ class Differential(unittest.TestCase):
             named = re.findall(f"(?m)^{finding}: {bucket}/(.*): MinIO does not list it, and its xl.meta is damaged", said)
             self.assertEqual((1, sorted(damages)), (code, sorted(named)), said)
         self.assertEqual(3 + len(damages), COFFER.s3.list_objects_v2(Bucket=bucket)["KeyCount"])
+
+    def test_keys_that_lost_their_metadata_are_named_and_nothing_is_deleted(self):
+        bucket, large = "bereft", os.urandom(200_000)
+        hidden = ["a/b/c/back\\slash/d", "a/x\\y", "a/[*?", "a/[x/y/z"]
+        lost = ["top", "f/one", "only/g/one", "a/b", "a/c/d/e", "a/b/c/back\\slash/e", "s\\t", "parent"]
+        self.minio.s3.create_bucket(Bucket=bucket)
+        for key in ["a", "f/sound", "deleted", "parent/child", *hidden, *lost]:
+            self.minio.s3.put_object(Bucket=bucket, Key=key, Body=large)
+        self.minio.s3.put_object(Bucket=bucket, Key="small/one", Body=b"within its xl.meta")
+        everything = 5 + len(hidden) + len(lost)
+        code, said = self.import_with("--bucket", bucket)
+        self.assertEqual((0, everything), (code, COFFER.s3.list_objects_v2(Bucket=bucket)["KeyCount"]), said)
+        self.minio.s3.delete_object(Bucket=bucket, Key="deleted")
+        (self.minio.drive / bucket / "small/one/xl.meta").unlink()
+        code, said = self.import_with("--bucket", bucket, "--delete")
+        self.assertEqual((1, True), (code, f"{bucket}/small/one: it is kept" in said), said)
+        for key in lost:
+            (self.minio.drive / bucket / key / "xl.meta").unlink()
+        for option, finding in {"--delete": "not carried over", "--verify": "not verified"}.items():
+            code, said = self.import_with("--bucket", bucket, option)
+            named = re.findall(f"(?m)^{finding}: {bucket}/(.*): MinIO does not list it: its data is there", said)
+            self.assertEqual((1, sorted(lost)), (code, sorted(named)), said)
+        self.assertEqual(everything, COFFER.s3.list_objects_v2(Bucket=bucket)["KeyCount"])
 
     def test_each_standard_header_reaches_each_site(self) -> None:
         """A few random histories do not send every header to every kind of store."""

@@ -29,9 +29,11 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -117,6 +119,7 @@ final class ImportIT {
             Optional.empty(),
             mode,
             given.contains("delete"),
+            given.contains("max-delete=20") ? OptionalLong.of(20) : OptionalLong.empty(),
             given.contains("merge"),
             given.contains("recheck"),
             given.contains("overwrite"),
@@ -606,15 +609,10 @@ final class ImportIT {
       store.on(
           request -> request.has("list-type"),
           page -> page.replacing("<Contents><Key>a/b.*</Contents>", "").with("server", "MinIO"));
-      assertSays("note: bucket shadow: MinIO does not list", run(store, Job.Mode.COPY));
+      assertFinds(
+          "not carried over: bucket shadow: MinIO does not list", run(store, Job.Mode.COPY));
       assertFinds("not verified: bucket shadow", run(store, Job.Mode.VERIFY));
       assertSays("total: 1 equal", run(store, Job.Mode.VERIFY, "skip-hidden-keys"));
-      store.on(
-          request -> request.path().endsWith("/datausageinfo"),
-          _ -> Reply.of(200, "{\"bucketsUsageInfo\":{\"shadow\":{\"objectsCount\":2}}}"));
-      assertFinds(
-          "not verified: bucket shadow: MinIO lists 1 keys, but counted 2",
-          run(store, Job.Mode.VERIFY));
 
       var archive = RecordedArchive.bytes();
       store.on(
@@ -622,9 +620,59 @@ final class ImportIT {
           _ -> new Reply(200, Map.of(), archive, true));
       assertFinds("shadow/a/b: the target lacks it", run(store, Job.Mode.VERIFY));
       assertSays("total: 1 copied", run(store, Job.Mode.COPY));
-      assertSays("shadow/a/b: it is kept", run(store, Job.Mode.COPY, "delete", "skip-hidden-keys"));
+      assertFinds(
+          "shadow/a/b: it is kept", run(store, Job.Mode.COPY, "delete", "skip-hidden-keys"));
+      assertFinds(
+          "shadow/a/b: the source serves it", run(store, Job.Mode.VERIFY, "skip-hidden-keys"));
       assertEquals("a/b", get("shadow", "a/b"));
       assertSays("total: 2 equal", run(store, Job.Mode.VERIFY));
+    }
+  }
+
+  @Test
+  void nothingIsDeletedWithoutASearchEvenIfAProxyHidesMinio() throws IOException {
+    try (var store = new StubStore("unsearched", "lost", "sound")) {
+      assertSays("total: 2 copied", run(store, Job.Mode.COPY));
+      var owner =
+          "<Owner><ID>02d6176db174dc93cb1b899f7c6078f08654445fe8cf1b6ce98d8855f66bdbf4</ID></Owner>";
+      store.on(
+          request -> request.has("fetch-owner"), page -> page.replacing("</Size>", "$0" + owner));
+      store.objects.remove("lost");
+      for (var flag : List.of("skip-hidden-keys", "max-delete=20", "overwrite")) {
+        assertFinds("none is deleted: the search", run(store, Job.Mode.COPY, "delete", flag));
+      }
+      assertEquals("lost", get("unsearched", "lost"));
+    }
+  }
+
+  @Test
+  void nothingIsDeletedAfterAListingWithAGapOrAFailure() throws IOException {
+    try (var store = new StubStore("gapped", "deleted", "sound", "unlisted")) {
+      assertSays("total: 3 copied", run(store, Job.Mode.COPY));
+      store.objects.remove("deleted");
+      store.on(
+          request -> request.has("list-type"),
+          page -> page.replacing("<Contents><Key>unlisted.*</Contents>", ""));
+      assertFinds("none is deleted: others", run(store, Job.Mode.COPY, "delete"));
+      store.on(request -> request.path().endsWith("/unlisted"), _ -> Reply.of(403, "no"));
+      assertFinds("none is deleted: others", run(store, Job.Mode.COPY, "delete"));
+      assertEquals(3, history(fresh, "gapped").size());
+    }
+  }
+
+  @Test
+  void largeShareIsDeletedOnlyOnRequest() throws IOException {
+    var keys = IntStream.range(0, 13).mapToObj(number -> "folder/" + number).toArray(String[]::new);
+    try (var store = new StubStore("vanished", keys)) {
+      store.objects.put("other", "x");
+      assertSays("total: 14 copied", run(store, Job.Mode.COPY));
+      store.objects.keySet().removeAll(List.of(keys));
+      for (var mode : List.of(Job.Mode.DRY_RUN, Job.Mode.COPY)) {
+        assertFinds("pass --max-delete 13", run(store, mode, "delete"));
+      }
+      assertEquals(14, history(fresh, "vanished").size());
+      assertSays("13 deleted", run(store, Job.Mode.COPY, "delete", "max-delete=20"));
+      assertSays("total: 1 equal", run(store, Job.Mode.VERIFY));
     }
   }
 

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -87,6 +88,14 @@ final class ImportCommand implements Runnable {
   private boolean delete;
 
   @Option(
+      names = "--max-delete",
+      paramLabel = "N",
+      description =
+          "deletes nothing in a bucket if more versions would go (default: a tenth of them, or 10,"
+              + " but not all)")
+  private @Nullable Long maxDelete;
+
+  @Option(
       names = "--merge",
       description = "imports into buckets that have other objects, and keeps those")
   private boolean merge;
@@ -105,7 +114,8 @@ final class ImportCommand implements Runnable {
 
   @Option(
       names = "--skip-hidden-keys",
-      description = "does not search for keys that MinIO leaves out of its listings")
+      description =
+          "does not search for keys that MinIO leaves out of its listings, and so deletes nothing")
   private boolean skipHiddenKeys;
 
   @Option(
@@ -179,6 +189,9 @@ final class ImportCommand implements Runnable {
     refuse(
         overwrite && (verify || from == null && bucketExport == null),
         "--overwrite needs --from or --bucket-export, and no --verify");
+    refuse(
+        maxDelete != null && (!delete || maxDelete < 0),
+        "--max-delete needs --delete, and a number from 0");
     refuse(dryRun && versionTable != null, "--dry-run writes no --version-table");
     refuse(
         concurrency < 1 || concurrency > CONCURRENCY_MAX,
@@ -193,6 +206,7 @@ final class ImportCommand implements Runnable {
         Optional.ofNullable(versionTable),
         verify ? Job.Mode.VERIFY : dryRun ? Job.Mode.DRY_RUN : Job.Mode.COPY,
         delete,
+        maxDelete == null ? OptionalLong.empty() : OptionalLong.of(maxDelete),
         merge,
         recheck,
         overwrite,

@@ -84,7 +84,6 @@ public final class Import {
       var search =
           new HiddenKeySearch(
               options.skipsHiddenKeys(),
-              verifies,
               workers,
               limits,
               report,
@@ -119,6 +118,7 @@ public final class Import {
     return new Job(
         options.mode(),
         options.deletes(),
+        options.deletionsMax(),
         options.rechecks(),
         options.overwrites(),
         options.verbose(),
@@ -195,7 +195,8 @@ public final class Import {
     if (tally.count(Outcome.GONE) > 0) {
       report.line("To delete the versions that are gone from the source, add --delete.");
     }
-    long left = report.leftBehindCount();
+    // The last pass leaves nothing to a later one.
+    long left = report.leftBehindCount() + (options.deletes() ? tally.count(Outcome.OVERTAKEN) : 0);
     long findings = report.differenceCount() + report.unverifiedCount();
     if (findings > 0) {
       throw new StartException(

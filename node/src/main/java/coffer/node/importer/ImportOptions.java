@@ -5,12 +5,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * What {@code coffer import} was asked to do.
  *
  * @param sourceName empty for its host and port
  * @param buckets empty for all
+ * @param deletionsMax for each bucket; empty for the usual limit
  * @param bytesPerSecond 0 for no limit, as for {@code versionsPerSecond}
  * @param patience for how long a side may fail before the run ends
  */
@@ -23,6 +25,7 @@ public record ImportOptions(
     Optional<Path> versionTable,
     Job.Mode mode,
     boolean deletes,
+    OptionalLong deletionsMax,
     boolean merges,
     boolean rechecks,
     boolean overwrites,

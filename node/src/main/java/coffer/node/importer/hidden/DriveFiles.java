@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /** The files on MinIO's drives that describe keys, read through its admin API. */
 final class DriveFiles {
@@ -20,17 +21,25 @@ final class DriveFiles {
   /** Stands for the slash at the end of a key. */
   private static final String SLASH = "__XLDIR__";
 
-  /**
-   * What lies at least one level below a key. MinIO's {@code **} matches any depth, but no path
-   * with a backslash, which the second pattern finds on the first level.
-   */
-  private static final List<String> BELOW = List.of("/*?**", "/*");
+  /** The first file of a version that is too large to be stored in its {@code xl.meta}. */
+  private static final String PART = "/part.1";
+
+  private static final Pattern DATA =
+      Pattern.compile(
+          "(.+)/\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}/part\\.\\d+", Pattern.DOTALL);
 
   /** A key has at most 1,024 bytes. */
   private static final int LEVELS_MAX = 512;
 
   private final Side minio;
   private final List<String> drives = new ArrayList<>();
+
+  /** Hears of each key on a drive, once for each drive. */
+  interface Keys {
+    void described(String key, byte[] xlMeta);
+
+    void hasData(String key);
+  }
 
   private DriveFiles(Side minio) {
     this.minio = minio;
@@ -68,26 +77,65 @@ final class DriveFiles {
                 .ifPresent(path -> names.accept(path.substring(path.lastIndexOf('/') + 1))));
   }
 
-  /** As {@link #below}, for the key with this path too. */
-  void atAndBelow(String bucket, String path, BiConsumer<String, byte[]> keys) {
+  /** Passes on the {@code xl.meta} of one key. */
+  void at(String bucket, String key, Keys keys) {
+    readAll(bucket, Globs.literal(pathOf(key)) + XlMeta.FILE, byKey(bucket, keys));
+  }
+
+  /**
+   * As {@link #below}, for the key with this path too. The path may also be that of a key's data.
+   *
+   * @return false if there is no file at all
+   */
+  boolean atAndBelow(String bucket, String path, Keys keys) {
+    var hasFiles = new AtomicBoolean();
+    var files =
+        byKey(bucket, keys)
+            .andThen(
+                (name, _) -> {
+                  if (isIn(bucket, name) && !name.endsWith("/")) {
+                    hasFiles.set(true);
+                  }
+                });
     var glob = Globs.literal(path);
-    readAll(bucket, glob + XlMeta.FILE, byKey(bucket, keys));
-    below(bucket, glob, keys);
+    List.of(XlMeta.FILE, PART, "/*" + PART).forEach(file -> readAll(bucket, glob + file, files));
+    readBelow(bucket, glob, files);
+    return hasFiles.get();
   }
 
-  private BiConsumer<String, byte[]> byKey(String bucket, BiConsumer<String, byte[]> keys) {
-    return (name, file) ->
-        without(name, XlMeta.FILE).ifPresent(folder -> keys.accept(key(bucket, folder), file));
+  private BiConsumer<String, byte[]> byKey(String bucket, Keys keys) {
+    return (name, file) -> {
+      without(name, XlMeta.FILE).ifPresent(folder -> keys.described(key(bucket, folder), file));
+      var data = DATA.matcher(name);
+      if (data.matches() && isIn(bucket, data.group(1))) {
+        keys.hasData(key(bucket, data.group(1)));
+      }
+    };
   }
 
-  /** Passes on each key below those that match, with its {@code xl.meta} of each drive. */
-  void below(String bucket, String glob, BiConsumer<String, byte[]> keys) {
-    var files = byKey(bucket, keys);
+  /** Passes on each key below those that match. */
+  void below(String bucket, String glob, Keys keys) {
+    readBelow(bucket, glob, byKey(bucket, keys));
+  }
+
+  /**
+   * MinIO's {@code **} matches any depth, but leads through no name with a backslash. So the last
+   * pattern asks for such names, which brings all that is in them. No pattern matches the data of
+   * the keys that the glob names.
+   */
+  private void readBelow(String bucket, String glob, BiConsumer<String, byte[]> files) {
     if (Globs.hasBackslash(glob)) {
       descend(bucket, glob, files);
-    } else {
-      BELOW.forEach(depth -> readAll(bucket, glob + depth + XlMeta.FILE, files));
+      return;
     }
+    readAll(bucket, glob + "/*?**" + XlMeta.FILE, files);
+    readAll(bucket, glob + "/*/*?**" + PART, files);
+    readAll(
+        bucket, glob + (glob.endsWith("*") ? "?" : "") + "**/*" + Globs.literal("\\") + "*", files);
+  }
+
+  private boolean isIn(String bucket, String name) {
+    return drives.stream().anyMatch(drive -> name.startsWith(drive + bucket + "/"));
   }
 
   /**
@@ -102,7 +150,7 @@ final class DriveFiles {
           bucket,
           glob + "/*".repeat(level),
           (name, file) -> {
-            if (drives.stream().anyMatch(drive -> name.startsWith(drive + bucket + "/"))) {
+            if (isIn(bucket, name)) {
               hasEntries.set(true);
             }
             files.accept(name, file);

@@ -18,13 +18,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The search of one bucket: below every listed key, and in each entry of a folder that the listing
  * does not account for. The drives only suggest versions, since one of them may be out of date: a
  * version counts if the S3 API confirms it.
  */
-final class DriveSearch {
+final class DriveSearch implements DriveFiles.Keys {
   /** What is found is held in memory. */
   private static final int VERSIONS_MAX = 100_000;
 
@@ -37,6 +38,11 @@ final class DriveSearch {
   /** The suggested keys whose {@code xl.meta} cannot be read on at least one drive. */
   private final Set<String> damaged = new HashSet<>();
 
+  /** The suggested keys that have a file of data on at least one drive. */
+  private final Set<String> withData = new HashSet<>();
+
+  private final Set<String> traces = ConcurrentHashMap.newKeySet();
+
   private int versions;
   private volatile boolean isComplete = true;
 
@@ -48,7 +54,7 @@ final class DriveSearch {
   }
 
   HiddenKeys run(DriveFiles files, Listing listing) {
-    var globs = new Globs(glob -> submit(glob, () -> files.below(bucket, glob, this::suggest)));
+    var globs = new Globs(glob -> submit(glob, () -> files.below(bucket, glob, this)));
     var folders = new ListedFolders(folder -> compare(files, folder));
     for (var key = listing.next(); key.isPresent(); key = listing.next()) {
       globs.add(key.get().key());
@@ -57,24 +63,28 @@ final class DriveSearch {
     globs.end();
     folders.end();
     search.workers().await();
-    if (versions >= VERSIONS_MAX) {
+    // The pattern that found the data of a key need not match its xl.meta.
+    withData.stream()
+        .filter(key -> suggested.getOrDefault(key, Map.of()).isEmpty())
+        .toList()
+        .forEach(key -> submit(key, () -> files.at(bucket, key, this)));
+    search.workers().await();
+    if (versions >= VERSIONS_MAX || traces.size() >= VERSIONS_MAX) {
       gap("bucket " + bucket, "the search for hidden keys ended after 100,000 versions");
     }
     var found = Collections.synchronizedList(new ArrayList<History>());
     suggested.forEach(
         (key, entries) -> submit(key, () -> history(key, entries.values()).ifPresent(found::add)));
     search.workers().await();
-    return new HiddenKeys(List.copyOf(found), isComplete);
+    return new HiddenKeys(List.copyOf(found), traces, isComplete);
   }
 
   private void compare(DriveFiles files, ListedFolders.Folder folder) {
     if (folder.isTooLarge()) {
-      search
-          .report()
-          .note(
-              bucket + "/" + folder.path(),
-              "the folder has more than 100,000 entries, and is not searched for keys that MinIO"
-                  + " does not list because their metadata is damaged");
+      gap(
+          bucket + "/" + folder.path(),
+          "the folder has more than a million entries, and cannot be searched for keys whose"
+              + " metadata is damaged (--skip-hidden-keys does without the search)");
       return;
     }
     submit(folder.path(), folder.entries().size(), () -> searchUnlisted(files, folder));
@@ -91,11 +101,14 @@ final class DriveSearch {
           }
         });
     if (unlisted.size() == ListedFolders.ENTRIES_MAX) {
-      gap(bucket + "/" + folder.path(), "MinIO does not list 100,000 or more of its entries");
+      gap(bucket + "/" + folder.path(), "MinIO does not list a million or more of its entries");
     }
     for (var entry : unlisted) {
       search.limits().begin();
-      files.atAndBelow(bucket, folder.path() + entry, this::suggest);
+      var path = folder.path() + entry;
+      if (!files.atAndBelow(bucket, path, this) && traces.size() < VERSIONS_MAX) {
+        trace(path, "MinIO's drives have an empty folder of this name");
+      }
     }
   }
 
@@ -123,7 +136,24 @@ final class DriveSearch {
             });
   }
 
-  private synchronized void suggest(String key, byte[] file) {
+  /** MinIO may have left it behind at a deletion, or have lost a small object there. */
+  private void trace(String path, String what) {
+    traces.add(path);
+    search.report().note(bucket + "/" + path, what);
+  }
+
+  @Override
+  public synchronized void hasData(String key) {
+    if (versions < VERSIONS_MAX) {
+      withData.add(key);
+      if (suggested.putIfAbsent(key, new HashMap<>()) == null) {
+        versions++;
+      }
+    }
+  }
+
+  @Override
+  public synchronized void described(String key, byte[] file) {
     var entries = XlMeta.versions(file);
     if (versions >= VERSIONS_MAX || entries.filter(List::isEmpty).isPresent()) {
       return;
@@ -160,15 +190,21 @@ final class DriveSearch {
                           Optional.empty(),
                           Optional.empty())));
     }
-    if (confirmed.isEmpty() && damaged.contains(key)) {
+    if (!confirmed.isEmpty()) {
+      return Optional.of(new History(key, confirmed.reversed(), true));
+    }
+    if (damaged.contains(key)) {
       gap(
           bucket + "/" + key,
           "MinIO does not list it, and its xl.meta is damaged or has an unknown format");
-      return Optional.of(History.none(key));
+    } else if (withData.contains(key)) {
+      gap(bucket + "/" + key, "MinIO does not list it: its data is there, but its xl.meta is lost");
+    } else {
+      trace(DriveFiles.pathOf(key), "MinIO does not serve it, but a drive still describes it");
+      return Optional.empty();
     }
-    return confirmed.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new History(key, confirmed.reversed(), true));
+    traces.add(DriveFiles.pathOf(key));
+    return Optional.empty();
   }
 
   /**

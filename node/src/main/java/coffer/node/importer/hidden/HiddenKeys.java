@@ -1,9 +1,8 @@
 package coffer.node.importer.hidden;
 
 import coffer.node.client.listing.Listing.History;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The keys of a bucket that its listings leave out. MinIO stores each key as a folder, and no
@@ -11,27 +10,25 @@ import java.util.List;
  * a/b} can be read, but is not listed, whatever the prefix and the delimiter. Nor is a key whose
  * {@code xl.meta} is damaged.
  *
- * @param found a key without versions is a damaged one
- * @param isComplete false if there may be others
+ * @param traces the paths on MinIO's drives at which keys may have been lost
+ * @param isComplete false if there may be other keys, or some are damaged
  */
-public record HiddenKeys(List<History> found, boolean isComplete) {
-  private static final Comparator<History> BY_KEY = Comparator.comparing(History::key);
-
-  public static final HiddenKeys NONE = new HiddenKeys(List.of(), true);
-  static final HiddenKeys UNKNOWN = new HiddenKeys(List.of(), false);
+public record HiddenKeys(List<History> readable, Set<String> traces, boolean isComplete) {
+  public static final HiddenKeys NONE = new HiddenKeys(List.of(), Set.of(), true);
+  static final HiddenKeys UNKNOWN = new HiddenKeys(List.of(), Set.of(), false);
 
   public HiddenKeys {
-    found = found.stream().sorted(BY_KEY).toList();
+    traces = Set.copyOf(traces);
   }
 
-  /** The keys that can be copied. */
-  public List<History> readable() {
-    return found.stream().filter(key -> !key.versions().isEmpty()).toList();
-  }
-
-  /** Whether the key is on MinIO's drives, even if MinIO answers that it has no such key. */
-  public boolean isDamaged(String key) {
-    int at = Collections.binarySearch(found, History.none(key), BY_KEY);
-    return at >= 0 && found.get(at).versions().isEmpty();
+  /** Whether MinIO's drives have remains of the key, even if MinIO answers that it has none. */
+  public boolean hasTraceOf(String key) {
+    var path = DriveFiles.pathOf(key);
+    for (int end = path.length(); end > 0; end = path.lastIndexOf('/', end - 1)) {
+      if (traces.contains(path.substring(0, end))) {
+        return true;
+      }
+    }
+    return false;
   }
 }

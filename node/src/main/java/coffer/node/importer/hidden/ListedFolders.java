@@ -12,7 +12,7 @@ import java.util.function.Consumer;
  */
 final class ListedFolders {
   /** The entries of a folder are held in memory, here and in MinIO. */
-  static final int ENTRIES_MAX = 100_000;
+  static final int ENTRIES_MAX = 1_000_000;
 
   /**
    * @param path empty for the bucket itself, else with a slash at its end

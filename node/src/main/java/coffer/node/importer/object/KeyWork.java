@@ -15,6 +15,7 @@ import coffer.node.importer.side.Listings;
 import coffer.node.importer.side.SideFailure;
 import coffer.store.StoreException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
@@ -24,7 +25,7 @@ import java.util.function.Supplier;
  * The execution of the plans of a bucket's keys. What fails for one version is reported, and the
  * work goes on; what would fail for all is thrown.
  */
-record KeyWork(Job job, SourceBucket source, HiddenKeys hidden, Tally tally) {
+record KeyWork(Job job, SourceBucket source, HiddenKeys hidden, Deletions deletions, Tally tally) {
   /** So many versions that are denied, and none that arrives, show a lack of rights to all. */
   private static final int DENIALS_MAX = 100;
 
@@ -52,10 +53,25 @@ record KeyWork(Job job, SourceBucket source, HiddenKeys hidden, Tally tally) {
             counted.addAndGet(bytes);
             job.progress().done(0, bytes);
           };
-      tally.add(guarded(version, () -> carryOut(step, partDone)), version.size());
+      guarded(version, () -> Optional.of(carryOut(step, partDone)))
+          .ifPresent(outcome -> tally.add(outcome, version.size()));
       job.progress().done(1, version.size() - counted.get());
     }
-    plan.surplus().forEach(one -> tally.add(guarded(one.target(), () -> surplus(one, plan)), 0));
+    plan.surplus().forEach(one -> count(one.target(), () -> survey(one, plan)));
+  }
+
+  /** The second pass, after {@link #run} has counted what is due. */
+  void remove(KeyPlan plan) {
+    for (var surplus : plan.surplus()) {
+      var version = surplus.target();
+      if (surplus.writer() == Ownership.Writer.THIS_SOURCE) {
+        count(version, () -> Optional.of(removed(version)));
+      }
+    }
+  }
+
+  private void count(Version version, Supplier<Optional<Outcome>> work) {
+    guarded(version, work).ifPresent(outcome -> tally.add(outcome, 0));
   }
 
   private Outcome carryOut(Step step, LongConsumer partDone) {
@@ -104,8 +120,8 @@ record KeyWork(Job job, SourceBucket source, HiddenKeys hidden, Tally tally) {
     return both.update() ? Outcome.UPDATED : Outcome.UNCHANGED;
   }
 
-  /** Only what came from this source is deleted, and only if it confirms that it lacks it. */
-  private Outcome surplus(KeyPlan.Surplus surplus, KeyPlan plan) {
+  /** Only what came from this source can be deleted. Empty leaves it to the second pass. */
+  private Optional<Outcome> survey(KeyPlan.Surplus surplus, KeyPlan plan) {
     var version = surplus.target();
     if (surplus.writer() == Ownership.Writer.OTHER) {
       if (plan.steps().isEmpty()) {
@@ -116,20 +132,47 @@ record KeyWork(Job job, SourceBucket source, HiddenKeys hidden, Tally tally) {
                 subject(version),
                 "a client or another source wrote it, and this source has the key too");
       }
-      return Outcome.FOREIGN;
+      return Optional.of(Outcome.FOREIGN);
     }
     if (!job.deletes()) {
-      job.report().note(subject(version), "the source does not list it, and the target keeps it");
-      return Outcome.GONE;
+      return Optional.of(kept(version));
     }
-    if (!source.lacks(version, hidden)) {
-      job.report()
-          .note(subject(version), "it is kept: the source does not list it, but may still have it");
-      return Outcome.UNCHANGED;
+    boolean isGone = false;
+    try {
+      requireGone(version);
+      isGone = true;
+    } finally {
+      if (!isGone) {
+        deletions.doubt();
+      }
     }
     if (surplus.writer() == Ownership.Writer.UNKNOWN) {
       throw new VersionCopy.Unfit(
           "the source lacks it, but who wrote it was not recorded (--overwrite deletes it)");
+    }
+    deletions.countDue(subject(version));
+    return Optional.empty();
+  }
+
+  private void requireGone(Version version) {
+    if (hidden.hasTraceOf(version.key())) {
+      throw new VersionCopy.Unfit(
+          "it is kept: MinIO does not list it, but its drives have remains of it");
+    }
+    if (!source.lacks(version)) {
+      throw new VersionCopy.Unfit("it is kept: the source does not list it, but still has it");
+    }
+  }
+
+  private Outcome kept(Version version) {
+    job.report().note(subject(version), "the source does not list it, and the target keeps it");
+    return Outcome.GONE;
+  }
+
+  private Outcome removed(Version version) {
+    requireGone(version);
+    if (!deletions.take()) {
+      throw new VersionCopy.Unfit("it is kept: more has gone from the source during the run");
     }
     if (job.mode() == Job.Mode.COPY) {
       delete(version);
@@ -168,18 +211,19 @@ record KeyWork(Job job, SourceBucket source, HiddenKeys hidden, Tally tally) {
     }
   }
 
-  private Outcome guarded(Version version, Supplier<Outcome> work) {
+  private Optional<Outcome> guarded(Version version, Supplier<Optional<Outcome>> work) {
     try {
       return work.get();
     } catch (SourceBucket.Overtaken changed) {
-      return overtaken(version);
+      return Optional.of(overtaken(version));
     } catch (VersionCopy.Unfit | StoreException | Listings.Unreadable unfit) {
-      return failed(version, Reason.of(unfit));
+      return Optional.of(failed(version, Reason.of(unfit)));
     } catch (SideFailure failure) {
       failure.throwIfGeneral(source.name());
-      return failure.side() == source.side()
-          ? ofSource(version, failure)
-          : ofTarget(version, failure);
+      return Optional.of(
+          failure.side() == source.side()
+              ? ofSource(version, failure)
+              : ofTarget(version, failure));
     }
   }
 

@@ -5,7 +5,6 @@ import coffer.node.client.listing.Listing;
 import coffer.node.client.listing.State;
 import coffer.node.client.listing.Version;
 import coffer.node.config.StartException;
-import coffer.node.importer.hidden.HiddenKeys;
 import coffer.node.importer.side.Listings;
 import coffer.node.importer.side.Side;
 import coffer.node.importer.side.SideFailure;
@@ -18,7 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -238,21 +236,15 @@ public record SourceBucket(
   }
 
   /** Whether the source says that it does not have what was imported as this version. */
-  boolean lacks(Version imported, HiddenKeys hidden) {
-    if (hidden.isDamaged(imported.key())) {
-      return false;
-    }
+  boolean lacks(Version imported) {
     if (imported.sourceId().isEmpty()) {
       // A delete marker, whose old id is not stored.
       if (!versioned) {
         return true;
       }
-      var listed = versionsOf(imported.key());
-      return listed.isEmpty()
-          ? hidden.isComplete() || !isBelowKey(imported.key())
-          : listed.stream()
-              .map(Positions::identityInSource)
-              .noneMatch(Positions.identityInTarget(imported)::equals);
+      return versionsOf(imported.key()).stream()
+          .map(Positions::identityInSource)
+          .noneMatch(Positions.identityInTarget(imported)::equals);
     }
     try {
       var query = query(imported.sourceId().get());
@@ -275,11 +267,6 @@ public record SourceBucket(
 
   private List<Version> versionsOf(String key) {
     return Listings.plain(side, name, versioned, key).first(key).versions();
-  }
-
-  private boolean isBelowKey(String key) {
-    return IntStream.range(1, key.length() - 1)
-        .anyMatch(at -> key.charAt(at) == '/' && !versionsOf(key.substring(0, at)).isEmpty());
   }
 
   /** Fails unless the source answers, and has the bucket. */

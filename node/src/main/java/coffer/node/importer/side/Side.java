@@ -8,6 +8,7 @@ import coffer.node.client.copy.CopyHeaders;
 import coffer.node.config.StartException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,10 @@ import java.util.function.Supplier;
 /** The source or the target. All calls block, and fail with {@link SideFailure}. */
 public final class Side {
   private static final Backoff RETRY = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(3));
+
+  /** The id that every MinIO gives the owner of all buckets and objects. */
+  private static final String MINIOS_OWNER =
+      "<ID>02d6176db174dc93cb1b899f7c6078f08654445fe8cf1b6ce98d8855f66bdbf4</ID>";
 
   private final String role;
   private final SignedClient client;
@@ -59,11 +64,26 @@ public final class Side {
     return repeated(() -> inRegionOf("/" + bucket, Listings.ONE_KEY));
   }
 
-  /** Whether the bucket is served by MinIO. A proxy may replace the name of the server. */
+  /** Whether the bucket is served by MinIO. A proxy may remove its headers, but not its owner. */
   public boolean isMinio(String bucket) {
-    var probe = get("/" + bucket, Listings.ONE_KEY);
+    var query = new HashMap<>(Listings.ONE_KEY);
+    query.put("fetch-owner", "true");
+    var probe = get("/" + bucket, query);
     return probe.header("server").orElse("").toLowerCase(Locale.ROOT).contains("minio")
-        || probe.header("x-ratelimit-limit").isPresent();
+        || probe.header("x-ratelimit-limit").isPresent()
+        || probe.text().contains(MINIOS_OWNER)
+        || !probe.text().contains("<Contents>") && ownerOfBucketsIsMinio();
+  }
+
+  private boolean ownerOfBucketsIsMinio() {
+    try {
+      return get("/", Map.of()).text().contains(MINIOS_OWNER);
+    } catch (SideFailure failed) {
+      if (failed.remote().isPassing()) {
+        throw failed;
+      }
+      return false;
+    }
   }
 
   public Answer get(String path, Map<String, String> query) {

@@ -142,7 +142,13 @@ final class KeyComparison {
   /** A source that does not list a key may still serve it. */
   private void onlyInTarget(Version version, History there) {
     if (there.versions().isEmpty() && version.sourceId().isPresent()) {
-      conclude(version, objects.differences(version.sourceId().get(), version));
+      var found = objects.differences(version.sourceId().get(), version);
+      if (found.isEmpty()) {
+        unverified(
+            name(version), "the source serves it but does not list it, so others may be missing");
+      } else {
+        conclude(version, found);
+      }
     } else {
       differs(
           name(version),
