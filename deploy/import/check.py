@@ -160,10 +160,11 @@ class Move:
             expect(cause in said, f"bad input is named: {cause}", said)
         said = self.run(*self.command, "--dry-run", "--iam-export", "old-iam-info.zip", status=1)
         expect("sse-c" in said and "SSE-C" in said and "admin:" in said, "the dry run names SSE-C and admin actions", said)
+        expect("--public-bucket files" in said, "a public bucket has to be named", said)
         expect(not self.new.list_buckets()["Buckets"], "nothing has been written")
 
     def import_with_kills(self) -> None:
-        slow = [*self.command, "--bucket", "files", "--rate", "15MiB"]
+        slow = [*self.command, "--bucket", "files", "--public-bucket", "files", "--rate", "15MiB"]
         with subprocess.Popen(slow, env=self.variables, stdout=subprocess.DEVNULL) as first:
             while first.poll() is None and not self.parts():
                 time.sleep(0.2)
@@ -182,7 +183,7 @@ class Move:
         expect(killed and second.returncode == 0, "the next run outlives kill -9 of both servers", said)
         expect("Uploads" not in self.new.list_multipart_uploads(Bucket="files"), "no upload is left over")
         exports = ["--iam-export", "old-iam-info.zip", "--bucket-export", "old-bucket-metadata.zip"]
-        said = self.run(*self.command, *exports, "--version-table", "ids.csv", status=1)
+        said = self.run(*self.command, *exports, "--public-bucket", "files", "--version-table", "ids.csv", status=1)
         left = [line for line in said.splitlines() if line.startswith("not carried over: ") and "admin:" not in line]
         expect(len(left) == 1 and "SSE-C" in left[0], "of the data, only the SSE-C object is left behind", said)
         written = said + self.coffer.log.read_text() + "".join(path.read_text() for path in (self.folder / "coffer").glob("audit*.log"))

@@ -9,6 +9,7 @@ import random
 import re
 import unittest
 
+from botocore.credentials import Credentials
 from differential import checks, stores
 from differential.history import HEADERS, KEYS, NESTED, ONLY_IN_COFFER, History
 from differential.reader import listing, read
@@ -164,6 +165,20 @@ class Differential(unittest.TestCase):
             named = re.findall(f"(?m)^{finding}: {bucket}/(.*): MinIO does not list it: its data is there", said)
             self.assertEqual((1, sorted(lost)), (code, sorted(named)), said)
         self.assertEqual(everything, COFFER.s3.list_objects_v2(Bucket=bucket)["KeyCount"])
+
+    def test_user_without_rights_in_kms_reads_what_minio_had_under_a_key(self):
+        name = {"Bucket": self.minio.bucket("under-key"), "Key": "k"}
+        self.minio.s3.put_object(**name, Body=b"data", ServerSideEncryption="aws:kms", SSEKMSKeyId="first")
+        code, said = self.import_with("--bucket", "under-key")
+        self.assertEqual(0, code, said)
+        iam = COFFER.client("iam")
+        iam.create_user(UserName="of-minio")
+        iam.put_user_policy(UserName="of-minio", PolicyName="p",
+                            PolicyDocument=stores.policy({"Effect": "Allow", "Action": "s3:GetObject", "Resource": "*"}))
+        key = iam.create_access_key(UserName="of-minio")["AccessKey"]
+        got = stores.Store(COFFER.url, keys=Credentials(key["AccessKeyId"], key["SecretAccessKey"])).s3.get_object(**name)
+        own = COFFER.client("kms").describe_key(KeyId="alias/first")["KeyMetadata"]["Arn"]
+        self.assertEqual((b"data", own), (got["Body"].read(), got["SSEKMSKeyId"]))
 
     def test_each_standard_header_reaches_each_site(self) -> None:
         """A few random histories do not send every header to every kind of store."""

@@ -1,6 +1,7 @@
 package coffer.clients;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,6 +9,7 @@ import coffer.clients.StubStore.Reply;
 import coffer.node.client.RemoteFailure;
 import coffer.node.client.S3Access;
 import coffer.node.client.SignedClient;
+import coffer.node.client.copy.CopyHeaders;
 import coffer.node.client.listing.Version;
 import coffer.node.config.StartException;
 import coffer.node.importer.Import;
@@ -114,6 +116,7 @@ final class ImportIT {
             // A run over all buckets must not meet those of an earlier stub with the same port.
             buckets.isEmpty() ? Optional.of("whole-store") : Optional.empty(),
             buckets,
+            given.contains("public") ? Set.copyOf(buckets) : Set.of(),
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
@@ -745,6 +748,69 @@ final class ImportIT {
             .getPublicAccessBlock(get -> get.bucket(bucket))
             .publicAccessBlockConfiguration()
             .restrictPublicBuckets());
+  }
+
+  private static boolean isPublic(String bucket) {
+    return fresh.getBucketPolicyStatus(get -> get.bucket(bucket)).policyStatus().isPublic();
+  }
+
+  @Test
+  void bucketBecomesPublicOnlyIfItIsNamed() {
+    for (var bucket : List.of("open-without-block", "open-with-block")) {
+      old.createBucket(create -> create.bucket(bucket));
+      old.deletePublicAccessBlock(delete -> delete.bucket(bucket));
+      if (bucket.equals("open-with-block")) {
+        old.putPublicAccessBlock(
+            put ->
+                put.bucket(bucket).publicAccessBlockConfiguration(on -> on.blockPublicAcls(true)));
+      }
+      var denial = policy("Deny", bucket + "/secret").replaceAll(".*\\[|]}", "");
+      old.putBucketPolicy(
+          put ->
+              put.bucket(bucket)
+                  .policy(policy("Allow", bucket + "/*").replace("]}", "," + denial + "]}")));
+
+      assertFinds("--public-bucket " + bucket, run(bucket, Job.Mode.DRY_RUN));
+      assertFinds("--public-bucket " + bucket, run(bucket, Job.Mode.COPY));
+      assertFinds("--public-bucket " + bucket, run(bucket, Job.Mode.COPY, "overwrite"));
+      assertFalse(isPublic(bucket));
+      assertTrue(fresh.getBucketPolicy(get -> get.bucket(bucket)).policy().contains("/secret"));
+      assertTrue(
+          fresh
+              .getPublicAccessBlock(get -> get.bucket(bucket))
+              .publicAccessBlockConfiguration()
+              .restrictPublicBuckets());
+
+      assertSays("total:", run(bucket, Job.Mode.COPY, "public"));
+      assertSays("total:", run(bucket, Job.Mode.COPY));
+      assertTrue(isPublic(bucket));
+    }
+  }
+
+  @Test
+  void eachKmsKeyOfTheSourceGetsAKeyOfItsOwn() throws IOException {
+    try (var store = new StubStore("keyed", "payroll/1", "payroll/2", "shop/1")) {
+      for (var name : List.of("payroll", "shop")) {
+        store.on(
+            request -> request.path().contains(name),
+            reply ->
+                reply
+                    .with(CopyHeaders.ENCRYPTION, "aws:kms")
+                    .with(CopyHeaders.KMS_KEY, "arn:aws:kms:" + name));
+      }
+      for (int time = 0; time < 2; time++) {
+        assertSays(
+            "would copy: KMS key shop as the new key alias/shop", run(store, Job.Mode.DRY_RUN));
+      }
+      assertSays("total: 3 copied", run(store, Job.Mode.COPY));
+      store.objects.put("shop/2", "x");
+      assertSays("total: 1 copied", run(store, Job.Mode.COPY));
+      var keys =
+          store.objects.keySet().stream()
+              .map(key -> fresh.headObject(head -> head.bucket("keyed").key(key)).ssekmsKeyId())
+              .toList();
+      assertEquals(List.of(0, 0, 2, 2), keys.stream().map(keys::indexOf).toList());
+    }
   }
 
   @Test

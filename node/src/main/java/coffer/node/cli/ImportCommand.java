@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -61,6 +62,12 @@ final class ImportCommand implements Runnable {
       paramLabel = "NAME",
       description = "imports only this bucket; can be repeated")
   private List<String> buckets = new ArrayList<>();
+
+  @Option(
+      names = "--public-bucket",
+      paramLabel = "NAME",
+      description = "lets the source's policy make this bucket public; can be repeated")
+  private List<String> publicBuckets = new ArrayList<>();
 
   @Option(
       names = "--iam-export",
@@ -192,6 +199,9 @@ final class ImportCommand implements Runnable {
     refuse(
         maxDelete != null && (!delete || maxDelete < 0),
         "--max-delete needs --delete, and a number from 0");
+    refuse(
+        !publicBuckets.isEmpty() && (verify || from == null && bucketExport == null),
+        "--public-bucket needs --from or --bucket-export, and no --verify");
     refuse(dryRun && versionTable != null, "--dry-run writes no --version-table");
     refuse(
         concurrency < 1 || concurrency > CONCURRENCY_MAX,
@@ -201,6 +211,7 @@ final class ImportCommand implements Runnable {
         Optional.ofNullable(from),
         Optional.ofNullable(sourceName),
         List.copyOf(buckets),
+        Set.copyOf(publicBuckets),
         Optional.ofNullable(iamExport),
         Optional.ofNullable(bucketExport),
         Optional.ofNullable(versionTable),

@@ -34,6 +34,7 @@ import java.util.function.Supplier;
  * @param origin the source's name
  * @param account the target's
  * @param merges whether a bucket may have objects from elsewhere
+ * @param publicBuckets those that may be opened to everyone
  */
 record BucketImport(
     Job job,
@@ -41,6 +42,7 @@ record BucketImport(
     Optional<String> origin,
     String account,
     boolean merges,
+    Set<String> publicBuckets,
     HiddenKeySearch search) {
   private record Planned(
       Settings settings, TargetBucket inTarget, Optional<SourceBucket> objects) {}
@@ -153,7 +155,10 @@ record BucketImport(
 
   private Tally carryOut(Planned bucket) {
     var subject = "bucket " + bucket.settings().bucket();
-    var settings = new BucketSettings(bucket.settings(), account, job.keys()::of, job.report());
+    boolean ofMinio = bucket.settings().ofMinio();
+    var settings =
+        new BucketSettings(
+            bucket.settings(), account, key -> job.keys().of(key, ofMinio), job.report());
     var titles = settings.titles();
     job.report().planned(subject + (titles.isEmpty() ? "" : " with " + String.join(", ", titles)));
     var writer =
@@ -161,6 +166,7 @@ record BucketImport(
             bucket.inTarget(),
             origin,
             job.overwrites(),
+            publicBuckets.contains(bucket.settings().bucket()),
             job.mode() == Job.Mode.DRY_RUN,
             job.report());
     settings.writeEarly(writer);

@@ -97,11 +97,12 @@ public final class Import {
       } else {
         tally =
             new BucketImport(
-                    job(target, limits, workers, table),
+                    job(target, account, limits, workers, table),
                     source,
                     origin,
                     account,
                     options.merges(),
+                    options.publicBuckets(),
                     search)
                 .run(options.buckets(), exported, progress);
       }
@@ -114,7 +115,7 @@ public final class Import {
     }
   }
 
-  private Job job(Side target, Limits limits, Workers workers, VersionTable table) {
+  private Job job(Side target, String account, Limits limits, Workers workers, VersionTable table) {
     return new Job(
         options.mode(),
         options.deletes(),
@@ -123,7 +124,7 @@ public final class Import {
         options.overwrites(),
         options.verbose(),
         target,
-        new KmsKeys(target, report),
+        new KmsKeys(target, account, options.mode() == Job.Mode.DRY_RUN, report),
         limits,
         workers,
         report,

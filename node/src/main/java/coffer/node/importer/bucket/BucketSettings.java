@@ -6,7 +6,6 @@ import coffer.http.s3.configuration.WebsiteConfiguration;
 import coffer.kms.stage.Reason;
 import coffer.node.importer.policy.MinioPolicy;
 import coffer.node.importer.report.Report;
-import coffer.policy.PolicyDocument;
 import coffer.store.StoreException;
 import coffer.store.event.NotificationConfiguration;
 import coffer.store.text.XmlElement;
@@ -37,8 +36,6 @@ public final class BucketSettings {
   private final Map<Setting, byte[]> late = new LinkedHashMap<>();
 
   private final Optional<NotificationConfiguration> notifications;
-
-  private boolean unblocks;
 
   /**
    * @param account the owner of the bucket in the target
@@ -114,13 +111,7 @@ public final class BucketSettings {
     }
     translated
         .document()
-        .ifPresent(
-            document -> {
-              late.put(Setting.POLICY, document.getBytes(StandardCharsets.UTF_8));
-              unblocks =
-                  !late.containsKey(Setting.PUBLIC_ACCESS)
-                      && PolicyDocument.parse(document).isPublic();
-            });
+        .ifPresent(document -> late.put(Setting.POLICY, document.getBytes(StandardCharsets.UTF_8)));
   }
 
   private Optional<byte[]> quota(byte[] document) {
@@ -220,8 +211,7 @@ public final class BucketSettings {
     target.addTags(tags);
     target.mergeAccess(
         Optional.ofNullable(late.get(Setting.POLICY)),
-        Optional.ofNullable(late.get(Setting.PUBLIC_ACCESS)),
-        unblocks);
+        Optional.ofNullable(late.get(Setting.PUBLIC_ACCESS)));
     late.forEach(
         (setting, document) -> {
           if (setting != Setting.POLICY && setting != Setting.PUBLIC_ACCESS) {

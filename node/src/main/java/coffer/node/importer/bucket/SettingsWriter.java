@@ -1,6 +1,7 @@
 package coffer.node.importer.bucket;
 
 import coffer.kms.stage.Reason;
+import coffer.node.importer.policy.PublicGrants;
 import coffer.node.importer.report.Report;
 import coffer.node.importer.side.SideFailure;
 import coffer.store.event.NotificationConfiguration;
@@ -14,11 +15,13 @@ import java.util.stream.Stream;
  * Writes settings to a bucket of the target, and reports conflicts and refusals.
  *
  * @param origin the source's name
+ * @param mayBePublic whether the operator has named the bucket with {@code --public-bucket}
  */
 public record SettingsWriter(
     TargetBucket bucket,
     Optional<String> origin,
     boolean overwrites,
+    boolean mayBePublic,
     boolean isDryRun,
     Report report) {
   /** Creates the bucket with what its objects need: versioning, Object Lock and encryption. */
@@ -84,13 +87,19 @@ public record SettingsWriter(
   }
 
   /** A bucket that keeps its own policy keeps its public access block too. */
-  void mergeAccess(Optional<byte[]> policy, Optional<byte[]> block, boolean unblocks) {
+  void mergeAccess(Optional<byte[]> policy, Optional<byte[]> block) {
     var ofPolicy = policy.map(_ -> SettingMerge.of(bucket, Setting.POLICY, policy));
     if (ofPolicy.isPresent() && !admits(ofPolicy.get())) {
       return;
     }
+    boolean unblocks = block.isEmpty() && policy.filter(PublicGrants::areIn).isPresent();
     if (block.isPresent() || unblocks) {
       var ofBlock = SettingMerge.of(bucket, Setting.PUBLIC_ACCESS, block);
+      var changed = ofPolicy.filter(merge -> !merge.isSettled());
+      if (!mayBePublic && (changed.isPresent() || !ofBlock.isSettled()) && wouldBePublic(policy)) {
+        keepPrivate(changed.flatMap(SettingMerge::wanted));
+        return;
+      }
       if (admits(ofBlock)) {
         attempt(Setting.PUBLIC_ACCESS, () -> write(ofBlock));
         if (unblocks) {
@@ -101,6 +110,21 @@ public record SettingsWriter(
       }
     }
     ofPolicy.ifPresent(merge -> attempt(Setting.POLICY, () -> write(merge)));
+  }
+
+  private boolean wouldBePublic(Optional<byte[]> policy) {
+    return policy.or(() -> bucket.document(Setting.POLICY)).filter(PublicGrants::areIn).isPresent();
+  }
+
+  /** The block stays as it is. A new policy arrives without its public grants, for its denials. */
+  private void keepPrivate(Optional<byte[]> newPolicy) {
+    leftBehind(
+        Setting.POLICY,
+        "it would make the bucket public (--public-bucket " + bucket.name() + " allows that)");
+    if (newPolicy.isPresent()) {
+      var rest = SettingMerge.of(bucket, Setting.POLICY, PublicGrants.removedFrom(newPolicy.get()));
+      attempt(Setting.POLICY, () -> write(rest));
+    }
   }
 
   /** Never over other rules, whose consumers would silently get no more events. */

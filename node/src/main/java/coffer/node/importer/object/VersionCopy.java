@@ -169,7 +169,7 @@ final class VersionCopy {
     if (Metadata.isUnderKms(ofSource)) {
       headers.put(CopyHeaders.ENCRYPTION, ofSource.get(CopyHeaders.ENCRYPTION));
       job.keys()
-          .of(ofSource.getOrDefault(CopyHeaders.KMS_KEY, ""))
+          .of(ofSource.getOrDefault(CopyHeaders.KMS_KEY, ""), source.isMinio())
           .ifPresent(arn -> headers.put(CopyHeaders.KMS_KEY, arn));
     }
     return headers;
