@@ -24,7 +24,8 @@ class Differential(unittest.TestCase):
     def setUpClass(cls):
         cls.minio = cls.enterClassContext(stores.minio(encrypts=True))
         sites = [cls.minio, cls.enterClassContext(stores.minio(encrypts=False)), stores.coffer(os.environ["SECOND_URL"])]
-        cls.destinations = [(store, store.as_site(f"differential-{number}")) for number, store in enumerate(sites)] + [(COFFER, None)]
+        cls.destinations = [(store, store.as_site(f"differential-{number}", Encryption="preferred"))
+                            for number, store in enumerate(sites)] + [(COFFER, None)]
         cls.counts = collections.Counter()
 
     def test_histories(self):

@@ -39,7 +39,7 @@ class Sites(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.minio = cls.enterClassContext(stores.minio(encrypts=True))
-        cls.site = cls.minio.as_site("minio", Accounts="*")
+        cls.site = cls.minio.as_site("minio", Accounts="*", Encryption="preferred")
 
     def pair(self, bucket, locked=False, **of_rule):
         replicate(COFFER.bucket(bucket, locked), self.site, [rule(self.minio.bucket(bucket, locked), **of_rule)])
@@ -82,7 +82,7 @@ class Sites(unittest.TestCase):
         manage("ResumeAccount", AccountId=made["Account"]["AccountId"])
         until(lambda: counts(self.minio, "ledger"), "the replica")
 
-    def test_site_without_encryption_is_named_and_can_be_refused(self):
+    def test_site_without_encryption_gets_plaintext_only_on_request(self):
         plain = self.enterContext(stores.minio(encrypts=False))
         added = stores.command("target", "add", "site", "plain", "--url", plain.url, "--access-key", plain.keys.access_key,
                                COFFER_TARGET_SECRET=plain.keys.secret_key)
@@ -90,7 +90,9 @@ class Sites(unittest.TestCase):
         bucket = plain.bucket(COFFER.bucket("unsealed"))
         replicate(bucket, "arn:coffer:site:::plain", [rule(bucket)])
         put(bucket)
-        self.assertEqual({"unencrypted": 1}, settled(bucket)["LeftOut"])
+        self.assertEqual(("1", {}), (settled(bucket)["Failed"], counts(plain, bucket)))
+        manage("UpdateTarget", Kind="site", Name="plain", Encryption="preferred")
+        self.assertEqual({"unencrypted": 1}, settled(bucket, resync=True)["LeftOut"])
         manage("UpdateTarget", Kind="site", Name="plain", Encryption="required")
         self.assertIn("does not encrypt", manage("TestTarget", Kind="site", Name="plain", Bucket=bucket)["Reason"])
         put(bucket, "refused")

@@ -1,5 +1,7 @@
 package coffer.store.event;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import java.net.URI;
@@ -26,8 +28,8 @@ public record Site(
     long bytesPerSecond,
     List<String> accounts,
     Bound bound,
-    @JsonSetter(nulls = Nulls.AS_EMPTY) boolean requiresEncryption,
-    @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> owners)
+    boolean requiresEncryption,
+    Map<String, String> owners)
     implements OperatorTarget {
   /** What the ids of sites start with. */
   public static final String KIND = "site/";
@@ -41,6 +43,42 @@ public record Site(
   public Site {
     accounts = List.copyOf(accounts);
     owners = Map.copyOf(owners);
+  }
+
+  /**
+   * Reads a row. Only {@code allowsPlaintext} shows that the operator has chosen plaintext: up to
+   * release 0.5.0, {@code requiresEncryption} was false by default.
+   */
+  @JsonCreator
+  static Site stored(
+      @JsonProperty("name") String name,
+      @JsonProperty("endpoint") URI endpoint,
+      @JsonProperty("region") String region,
+      @JsonProperty("accessKeyId") String accessKeyId,
+      @JsonProperty("sealed") byte[] sealed,
+      @JsonProperty("authorities") @Nullable String authorities,
+      @JsonProperty("bytesPerSecond") long bytesPerSecond,
+      @JsonProperty("accounts") List<String> accounts,
+      @JsonProperty("bound") Bound bound,
+      @JsonProperty("allowsPlaintext") @JsonSetter(nulls = Nulls.AS_EMPTY) boolean allowsPlaintext,
+      @JsonProperty("owners") @JsonSetter(nulls = Nulls.AS_EMPTY) Map<String, String> owners) {
+    return new Site(
+        name,
+        endpoint,
+        region,
+        accessKeyId,
+        sealed,
+        authorities,
+        bytesPerSecond,
+        accounts,
+        bound,
+        !allowsPlaintext,
+        owners);
+  }
+
+  @JsonProperty("allowsPlaintext")
+  boolean allowsPlaintext() {
+    return !requiresEncryption;
   }
 
   @Override

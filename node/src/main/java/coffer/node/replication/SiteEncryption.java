@@ -35,7 +35,7 @@ final class SiteEncryption {
   }
 
   static Refusal refusal(String what) {
-    return new Refusal("DstNotEncrypted", what + ", and the site requires encryption");
+    return new Refusal("DstNotEncrypted", what + ", and the site has --encryption required");
   }
 
   /**

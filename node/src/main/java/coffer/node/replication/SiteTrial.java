@@ -43,7 +43,10 @@ public record SiteTrial(Function<Site, String> secrets) {
       var fault =
           encrypts
               .filter(does -> !does && link.site().requiresEncryption())
-              .map(_ -> "it does not encrypt, and the site requires encryption");
+              .map(
+                  _ ->
+                      "it does not encrypt, so it gets no replicas (--encryption preferred allows"
+                          + " plaintext)");
       return new TargetTrial(fault, encrypts);
     } catch (RuntimeException failure) {
       boolean mayNotList =

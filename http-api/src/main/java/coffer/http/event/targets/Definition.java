@@ -96,7 +96,7 @@ record Definition(IamParameters given, AccountDirectory accounts, TargetSecrets 
         given
             .oneOf(
                 "Encryption",
-                encryption(was.map(Site::requiresEncryption).orElse(false)),
+                encryption(was.map(Site::requiresEncryption).orElse(true)),
                 List.of("preferred", "required"))
             .equals("required"),
         owners(was.map(Site::owners).orElse(Map.of())));

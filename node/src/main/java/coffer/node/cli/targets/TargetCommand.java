@@ -260,9 +260,7 @@ public final class TargetCommand {
   private static String encryption(Named site, XmlElement tested, boolean withBucket) {
     return switch (tested.childText("Encrypts").orElse("")) {
       case "true" -> "coffer: it encrypts replicas\n";
-      case "false" ->
-          "coffer: warning: it does not encrypt, so replicas are stored there unencrypted;"
-              + " --encryption required refuses them\n";
+      case "false" -> "coffer: it does not encrypt, which --encryption preferred allows\n";
       default ->
           "coffer: it is not known whether it encrypts replicas; "
               + (withBucket

@@ -88,7 +88,7 @@ final class TargetOptions {
   @Option(
       names = "--encryption",
       paramLabel = "NAME",
-      description = "site: preferred (default), or required to refuse unencrypted replicas")
+      description = "site: required (default), or preferred to allow unencrypted replicas")
   private @Nullable String encryption;
 
   @Option(
