@@ -1,6 +1,7 @@
 """What replication refuses, reports and leaves alone: keys, policies, tenants, and the habits of a real MinIO."""
 
 import io
+import os
 import unittest
 
 from botocore.credentials import Credentials
@@ -142,6 +143,28 @@ class Sites(unittest.TestCase):
             S3.put_object_retention(**name, Retention=retention, BypassGovernanceRetention=True)
         self.assertEqual({"retention-kept": 1}, settled("governed")["LeftOut"])
         self.assertEqual(2080, self.minio.s3.head_object(**name)["ObjectLockRetainUntilDate"].year)
+
+    def test_locks_of_the_destination_outlast_a_resync_and_new_tags(self):
+        other = stores.coffer(os.environ["SECOND_URL"])
+        for bucket, store, site in (("held-in-minio", self.minio, self.site), ("held-in-coffer", other, other.as_site("holding"))):
+            with self.subTest(bucket):
+                replicate(COFFER.bucket(bucket, locked=True), site, [rule(store.bucket(bucket, locked=True))])
+                name = {"Bucket": bucket, "Key": "k"}
+                put(bucket, ObjectLockLegalHoldStatus="OFF", ObjectLockMode="GOVERNANCE", ObjectLockRetainUntilDate="2080-01-01")
+                settled(bucket)
+                store.s3.put_object_legal_hold(**name, LegalHold={"Status": "ON"})
+                store.s3.put_object_retention(**name, Retention={"Mode": "GOVERNANCE", "RetainUntilDate": "2090-01-01"})
+                S3.put_object_tagging(**name, Tagging={"TagSet": [{"Key": "a", "Value": "b"}]})
+                settled(bucket)
+                self.assertEqual({"lock-kept": 1}, settled(bucket, resync=True)["LeftOut"])
+                there = store.s3.head_object(**name)
+                self.assertEqual(("ON", 2090), (there["ObjectLockLegalHoldStatus"], there["ObjectLockRetainUntilDate"].year))
+                self.assertEqual(1, len(store.s3.get_object_tagging(**name)["TagSet"]))
+        waited = stores.command("replication", "resync", bucket, "--wait")
+        self.assertEqual((1, True), (waited[0], "keeps locks" in waited[1]), waited)
+        S3.put_object_legal_hold(**name, LegalHold={"Status": "OFF"})
+        settled(bucket)
+        self.assertEqual("OFF", other.s3.head_object(**name)["ObjectLockLegalHoldStatus"])
 
     def test_waiting_fails_if_a_rule_leaves_out_kms(self):
         bucket = self.pair("keyed", markers=False)

@@ -51,7 +51,18 @@ class Replicas:
         yield from (f"{count} versions are {reason}, and the status says {said}" for reason, count in seen.items()
                     if said.get(reason, 0) < count)
 
+    def without_kept_retentions(self, here, there, seen):
+        """A Coffer that has refused to weaken a retention keeps it through later changes, and the status says so."""
+        own = {version.id: version for version in here.versions if version.status == "COMPLETED"}
+        kept = {replica.id: dataclasses.replace(replica, retention=own[replica.id].retention) for replica in there.versions
+                if replica.id in own and replica.retention and replica.retention > (own[replica.id].retention or ())}
+        seen.update("lock-kept" if replica.retention else "retention-kept" for replica in kept.values())
+        return dataclasses.replace(there, versions=[kept.get(replica.id, replica) for replica in there.versions],
+                                   current=there.current and kept.get(there.current.id, there.current))
+
     def of_key(self, key, here, there, seen):
+        if not self.is_minio and "retain" in self.changes[key]:
+            there = self.without_kept_retentions(here, there, seen)
         sent = []
         for version in here.versions:
             if version.status == "FAILED":

@@ -10,8 +10,9 @@ public enum Omission {
   LIFECYCLE_MARKER("not sent: delete markers of lifecycle rules"),
   UNENCRYPTED("stored unencrypted: the destination has not confirmed encryption"),
   NO_CHECKSUM("stored without their checksum, which the destination does not keep"),
-  RETENTION_KEPT("whose replicas keep a retention that was removed here"),
-  NOT_CURRENT("not current there: below one that was deleted here, or written there");
+  RETENTION_KEPT("whose replicas keep a retention that was removed here, or never set"),
+  NOT_CURRENT("not current there: below one that was deleted here, or written there"),
+  LOCK_KEPT("whose replicas keep a legal hold, or a longer or stricter retention");
 
   private final String description;
 

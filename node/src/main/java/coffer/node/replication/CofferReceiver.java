@@ -2,14 +2,18 @@ package coffer.node.replication;
 
 import coffer.node.client.RemoteFailure;
 import coffer.node.client.copy.CopyHeaders;
+import coffer.node.client.listing.State;
 import coffer.node.client.listing.Version;
 import coffer.policy.Principal;
+import coffer.store.lock.ObjectLock;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.Provenance;
+import coffer.store.object.TagSet;
 import coffer.store.replication.Replica;
 import coffer.store.replication.Revision;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -39,7 +43,7 @@ record CofferReceiver(Operations store, Predicate<ObjectInfo> isCurrent) impleme
   }
 
   @Override
-  public Optional<Replica> put(SourceVersion version, Upload upload) {
+  public Optional<Replica> put(SourceVersion version, Upload upload, LockGuard guard) {
     var info = version.info();
     var headers = version.headers(CopyHeaders::forCoffer);
     if (Revision.of(info) > 0) {
@@ -51,7 +55,7 @@ record CofferReceiver(Operations store, Predicate<ObjectInfo> isCurrent) impleme
       if (failed.status() != ALREADY_THERE) {
         throw failed;
       }
-      if (!update(version)) {
+      if (!update(version, guard)) {
         throw new IllegalStateException("a replica was deleted while it was sent", failed);
       }
     }
@@ -59,8 +63,11 @@ record CofferReceiver(Operations store, Predicate<ObjectInfo> isCurrent) impleme
   }
 
   @Override
-  public boolean update(SourceVersion version) {
-    var headers = version.state();
+  public boolean update(SourceVersion version, LockGuard guard) {
+    var info = version.info();
+    var lock = guard.toSend(ObjectLock.of(info.headers()), lockThere(info));
+    var state = CopyHeaders.of(new State(TagSet.of(info), lock));
+    var headers = new HashMap<>(state);
     headers.put(Revision.HEADER, Long.toString(Revision.of(version.info())));
     try {
       return update(version, headers);
@@ -72,8 +79,18 @@ record CofferReceiver(Operations store, Predicate<ObjectInfo> isCurrent) impleme
         throw new IllegalStateException("a version was changed while it was sent", failed);
       }
       // This store has gone back in time, as after a restore, and is still the source.
-      return update(version, version.state());
+      return update(version, state);
     }
+  }
+
+  /** A site's key may list versions with their locks, but need not be allowed to read them. */
+  private ObjectLock lockThere(ObjectInfo version) {
+    return store.list(version.key(), "").of(version.key()).stream()
+        .filter(there -> there.id().equals(version.versionId().orElse(Version.NULL)))
+        .findFirst()
+        .flatMap(Version::state)
+        .map(State::lock)
+        .orElse(ObjectLock.NONE);
   }
 
   private boolean update(SourceVersion version, Map<String, String> headers) {

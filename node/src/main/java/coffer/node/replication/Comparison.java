@@ -11,6 +11,7 @@ import coffer.store.replication.ReplicationConfiguration;
 import coffer.store.replication.ReplicationRule;
 import coffer.store.replication.ReplicationState;
 import coffer.store.replication.ReplicationStatus;
+import coffer.store.replication.Revision;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
@@ -69,11 +70,25 @@ record Comparison(ReplicationConfiguration configuration, ReplicationRule rule) 
           || !replica.time().equals(version.lastModified().truncatedTo(ChronoUnit.MILLIS))
           || !hasSameContent(version, replica)) {
         tasks.add(Task.of(Task.Need.MISSING, version));
-      } else if (isStale(version, replica) || !replica.isMarker() && replica.state().isEmpty()) {
+      } else if (isStale(version, replica)
+          || mayHaveLostRetention(version, replica)
+          || !replica.isMarker() && replica.state().isEmpty()) {
         tasks.add(Task.of(Task.Need.STALE, version));
       }
     }
     return tasks;
+  }
+
+  /** Whether it has changed under a rule, and only its replica has a retention in force. */
+  private static boolean mayHaveLostRetention(ListedVersion version, Version replica) {
+    return version
+            .object()
+            .filter(info -> Revision.of(info) > 0 && !info.headers().containsKey(ObjectLock.MODE))
+            .isPresent()
+        && replica
+            .state()
+            .filter(found -> found.lock().retention().isPresent() && !hasEnded(found.lock()))
+            .isPresent();
   }
 
   /** Whether a Coffer has a version on top that is newer than all of these, and so stays there. */

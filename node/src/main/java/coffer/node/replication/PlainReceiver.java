@@ -98,7 +98,7 @@ final class PlainReceiver implements Receiver {
   }
 
   @Override
-  public Optional<Replica> put(SourceVersion version, Upload upload) {
+  public Optional<Replica> put(SourceVersion version, Upload upload, LockGuard guard) {
     var info = version.info();
     if (hasLostVersioning
         || nanoTime.getAsLong() - versioningSeenNanos > VERSIONING_AGE_MAX.toNanos()) {
@@ -202,7 +202,7 @@ final class PlainReceiver implements Receiver {
   }
 
   @Override
-  public boolean update(SourceVersion version) {
+  public boolean update(SourceVersion version, LockGuard guard) {
     var info = version.info();
     var replica = ReplicationState.of(info).replicaAt(version.rule().destination());
     if (replica.isEmpty()) {
@@ -220,14 +220,22 @@ final class PlainReceiver implements Receiver {
       }
       return false;
     }
-    var lock = ObjectLock.of(info.headers());
+    var own = ObjectLock.of(info.headers());
+    var there = lockThere(info.key(), replica.get());
+    // A retention is never removed here, which has an omission of its own.
+    var lock =
+        guard.toSend(
+            own, own.retention().isEmpty() ? there.withRetention(Optional.empty()) : there);
     lock.legalHold().map(StateChange::legalHold).ifPresent(send);
-    if (lock.retention().isPresent() && !Comparison.hasEnded(lock)) {
+    if (lock.retention().isPresent()
+        && !Comparison.hasEnded(lock)
+        && !lock.retention().equals(there.retention())) {
       var change = StateChange.retention(lock.retention());
       try {
         send.accept(change);
       } catch (RemoteFailure failed) {
-        if (!Refusal.is(failed)) {
+        // A retention that could not be read may be longer.
+        if (!Refusal.is(failed) || !guard.mayShorten() && there.retention().isEmpty()) {
           throw failed;
         }
         // As at a Coffer, the rights of the site's key decide whether it can be shortened.
@@ -236,6 +244,19 @@ final class PlainReceiver implements Receiver {
     }
     requireEncrypted(replica.get());
     return true;
+  }
+
+  /** None if the site's key may not ask. */
+  private ObjectLock lockThere(String key, Replica replica) {
+    try {
+      var query = Map.of("versionId", replica.versionId());
+      return ObjectLock.of(bucket.link().client().send("HEAD", bucket.path(key), query).headers());
+    } catch (RemoteFailure failed) {
+      if (failed.isPassing()) {
+        throw failed;
+      }
+      return ObjectLock.NONE;
+    }
   }
 
   /** Without versioning, the request would destroy an object. */

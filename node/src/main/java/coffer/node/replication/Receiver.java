@@ -40,10 +40,10 @@ sealed interface Receiver permits CofferReceiver, PlainReceiver, SourceItself {
   }
 
   /** Sends a version whole; empty unless the destination gives it another id. */
-  Optional<Replica> put(SourceVersion version, Upload upload);
+  Optional<Replica> put(SourceVersion version, Upload upload, LockGuard guard);
 
   /** Sends the tags and the lock of a version; false if it has to be sent whole. */
-  boolean update(SourceVersion version);
+  boolean update(SourceVersion version, LockGuard guard);
 
   void putMarker(Principal reader, String key, String versionId, Instant time);
 

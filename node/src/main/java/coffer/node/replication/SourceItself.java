@@ -9,12 +9,12 @@ import java.util.Optional;
 /** A destination that is the rule's own bucket. It has every version, but no copy of any. */
 record SourceItself() implements Receiver {
   @Override
-  public Optional<Replica> put(SourceVersion version, Upload upload) {
+  public Optional<Replica> put(SourceVersion version, Upload upload, LockGuard guard) {
     throw refusal();
   }
 
   @Override
-  public boolean update(SourceVersion version) {
+  public boolean update(SourceVersion version, LockGuard guard) {
     throw refusal();
   }
 

@@ -105,7 +105,7 @@ record SourceVersion(
   }
 
   /** The headers of its tags and its lock. */
-  Map<String, String> state() {
+  private Map<String, String> state() {
     return CopyHeaders.of(new State(TagSet.of(info()), ObjectLock.of(info().headers())));
   }
 

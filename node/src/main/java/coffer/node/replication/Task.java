@@ -23,8 +23,15 @@ record Task(
   enum Need {
     /** The version is new here. Nothing is to do if it is marked as completed by now. */
     CREATED,
-    /** As {@link #CREATED}, for its tags or its lock. */
+    /** As {@link #CREATED}, for its tags. */
     CHANGED,
+    /**
+     * Its legal hold was set. That is sent even if it is marked as completed: see {@link
+     * LockGuard}.
+     */
+    HOLD_CHANGED,
+    /** The same for its retention. */
+    RETENTION_CHANGED,
     /** A comparison has not found it there. */
     MISSING,
     /** A comparison has found it, perhaps with other tags or another lock. */
@@ -38,7 +45,9 @@ record Task(
   static Task of(Event event) {
     var need =
         switch (event.type()) {
-          case PUT_TAGS, DELETE_TAGS, PUT_RETENTION, PUT_LEGAL_HOLD -> Need.CHANGED;
+          case PUT_TAGS, DELETE_TAGS -> Need.CHANGED;
+          case PUT_LEGAL_HOLD -> Need.HOLD_CHANGED;
+          case PUT_RETENTION -> Need.RETENTION_CHANGED;
           default -> Need.CREATED;
         };
     return new Task(
@@ -65,10 +74,14 @@ record Task(
   }
 
   boolean isFromComparison() {
-    return need != Need.CREATED && need != Need.CHANGED;
+    return need != Need.CREATED && need != Need.CHANGED && !isAboutLock();
   }
 
   boolean isAboutState() {
-    return need == Need.CHANGED || need == Need.STALE;
+    return need == Need.CHANGED || need == Need.STALE || isAboutLock();
+  }
+
+  boolean isAboutLock() {
+    return need == Need.HOLD_CHANGED || need == Need.RETENTION_CHANGED;
   }
 }

@@ -13,18 +13,24 @@ import coffer.store.replication.Replica;
 import coffer.store.replication.ReplicationRule;
 import coffer.store.replication.ReplicationState;
 import coffer.store.replication.ReplicationStatus;
+import coffer.store.text.PercentCoding;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The attempts to carry out one task for one destination. Each reads the version anew. For one
  * thread; blocks.
  */
 final class Transfer {
+  private static final Logger LOG = LoggerFactory.getLogger(Transfer.class);
+
   /** How many of the versions of a key are searched for what may have been sent meanwhile. */
   private static final int RECENT_VERSIONS = 64;
 
@@ -35,6 +41,7 @@ final class Transfer {
   private final List<String> named;
   private final Upload upload = new Upload();
   private final FailureCount failures = new FailureCount();
+  private final Set<Omission> kept = EnumSet.noneOf(Omission.class);
   private boolean isOnTop;
 
   /**
@@ -113,10 +120,25 @@ final class Transfer {
                       rule,
                       info.lastModified(),
                       receiver -> send(receiver, version, state).ifPresent(made::add));
+              if (failure.isEmpty()) {
+                reportKept();
+              }
               var replica = made.stream().findAny().map(sent -> sent.withLockOf(info));
               replica.ifPresent(now -> count(info, state.replicaAt(to), now));
               return Outcome.of(info, to, failure, named).with(replica);
             });
+  }
+
+  private void reportKept() {
+    kept.forEach(listener::leftOut);
+    if (kept.contains(Omission.LOCK_KEPT) && task.isFromComparison()) {
+      LOG.info(
+          "the replica of {}/{} version {} at {} keeps a stronger lock",
+          route.source().bucket().name(),
+          PercentCoding.encode(task.key(), true),
+          task.versionId(),
+          to.name());
+    }
   }
 
   /** A resync counts what is recorded, so only what is new counts here. */
@@ -149,7 +171,7 @@ final class Transfer {
             .ifPresent(listener::leftOut);
       }
     }
-    return rule.filter(_ -> task.isFromComparison() || !isCompleted(state));
+    return rule.filter(_ -> task.isFromComparison() || task.isAboutLock() || !isCompleted(state));
   }
 
   private boolean isCompleted(ReplicationState state) {
@@ -161,8 +183,13 @@ final class Transfer {
     var _ = version.reader().get();
     // A listing may be older than the replica, and MinIO's leaves some keys out.
     boolean mayBeThere = task.isAboutState() || state.replicaAt(to).isPresent();
-    if (!isHidden(receiver, state) && mayBeThere && receiver.update(version)) {
+    var guard = new LockGuard(task.need(), kept::add);
+    if (!isHidden(receiver, state) && mayBeThere && receiver.update(version, guard)) {
       return state.replicaAt(to);
+    }
+    if (task.isAboutLock() && isCompleted(state)) {
+      // An earlier task has sent it whole, with this lock.
+      return Optional.empty();
     }
     version.requireKey();
     var candidate =
@@ -188,7 +215,7 @@ final class Transfer {
         }
       }
     }
-    var made = receiver.put(version, upload);
+    var made = receiver.put(version, upload, guard);
     isOnTop = receiver instanceof PlainReceiver;
     return made;
   }

@@ -25,6 +25,8 @@ final class CofferReceiverTest {
           null,
           null);
 
+  private static final LockGuard GUARD = new LockGuard(Task.Need.CHANGED, _ -> {});
+
   private final PlainStore store = new PlainStore();
   private final Link link = store.link(false);
 
@@ -41,7 +43,8 @@ final class CofferReceiverTest {
   @Test
   void overtakenSenderStartsAgain() {
     var receiver = new CofferReceiver(new OtherCoffer(new SiteBucket(link, "copy")), _ -> false);
-    assertFalse(Refusal.is(assertThrows(RuntimeException.class, () -> receiver.update(VERSION))));
+    assertFalse(
+        Refusal.is(assertThrows(RuntimeException.class, () -> receiver.update(VERSION, GUARD))));
     assertEquals(List.of("5"), store.revisions);
   }
 
@@ -49,7 +52,7 @@ final class CofferReceiverTest {
   void restoredSourceReplacesTheLaterRevision() {
     assertTrue(
         new CofferReceiver(new OtherCoffer(new SiteBucket(link, "copy")), _ -> true)
-            .update(VERSION));
+            .update(VERSION, GUARD));
     assertEquals(List.of("5", "none"), store.revisions);
   }
 }

@@ -30,7 +30,7 @@ final class PlainStore implements AutoCloseable {
   /** The status and the code, with a space between, of the next writes, which fail. */
   final Queue<String> errors = new ConcurrentLinkedQueue<>();
 
-  /** The revision that each request has named, or {@code none}. */
+  /** The revision that each write has named, or {@code none}. */
   final List<String> revisions = new CopyOnWriteArrayList<>();
 
   /** The id of each version whose tags were set. An id is the index in {@link #versions}. */
@@ -75,7 +75,10 @@ final class PlainStore implements AutoCloseable {
   private void handle(HttpExchange exchange) throws IOException {
     try (exchange) {
       var body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
-      revisions.addAll(exchange.getRequestHeaders().getOrDefault(Revision.HEADER, List.of("none")));
+      if (exchange.getRequestMethod().equals("PUT")) {
+        revisions.addAll(
+            exchange.getRequestHeaders().getOrDefault(Revision.HEADER, List.of("none")));
+      }
       var query = String.valueOf(exchange.getRequestURI().getQuery());
       if (encrypts && exchange.getRequestHeaders().containsKey(CopyHeaders.ENCRYPTION)) {
         exchange.getResponseHeaders().add(CopyHeaders.ENCRYPTION, "AES256");
@@ -86,6 +89,13 @@ final class PlainStore implements AutoCloseable {
             exchange,
             200,
             "<ListVersionsResult><IsTruncated>false</IsTruncated></ListVersionsResult>" + padding);
+      } else if (query.contains("import") && query.contains("prefix")) {
+        answer(
+            exchange,
+            200,
+            "<ListImportedVersionsResult><IsTruncated>false</IsTruncated></ListImportedVersionsResult>");
+      } else if (exchange.getRequestMethod().equals("HEAD")) {
+        exchange.sendResponseHeaders(200, -1);
       } else if (exchange.getRequestMethod().equals("GET")) {
         answer(
             exchange,

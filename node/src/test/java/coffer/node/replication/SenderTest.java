@@ -161,6 +161,17 @@ final class SenderTest implements Sender.Listener {
   }
 
   @Test
+  void changeOfALockFollowsAnEarlierTaskButMakesNoDuplicate() {
+    here.putFirst("1", "COMPLETED");
+    run("", Task.Need.HOLD_CHANGED, "1");
+    assertEquals(List.of(), store.versions);
+    here.putFirst("2", "PENDING");
+    send("2", "");
+    run("", Task.Need.HOLD_CHANGED, "2");
+    assertEquals(List.of("0"), store.tagged);
+  }
+
+  @Test
   void lateVersionDoesNotHideOneThatWaitsOnlyForItsTags() {
     here.putFirst("1", "PENDING");
     here.putFirst("2", "PENDING");

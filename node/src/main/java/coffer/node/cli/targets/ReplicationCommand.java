@@ -5,6 +5,7 @@ import coffer.node.cli.option.BucketParameter;
 import coffer.node.cli.option.StoreOptions;
 import coffer.node.client.RemoteFailure;
 import coffer.node.config.StartException;
+import coffer.store.replication.Omission;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,7 +38,8 @@ public final class ReplicationCommand {
       name = "resync",
       description = {
         "Compares both sites, and has the server send what the destination lacks.",
-        "That is existing objects, failed versions and replicas. It deletes no version."
+        "That is existing objects, failed versions and replicas. It deletes no version, and weakens"
+            + " no lock."
       })
   static final class Resync extends OfRules {
     @Override
@@ -89,6 +91,13 @@ public final class ReplicationCommand {
           }
         }
         print(rules);
+        if (resync
+            && waits
+            && rules.stream().anyMatch(shown -> shown.leavesOut(Omission.LOCK_KEPT))) {
+          throw new StartException(
+              "the destination keeps locks that this site lacks, and the server's log names them:"
+                  + " set them here too, or remove them there");
+        }
       }
     }
 
@@ -100,7 +109,7 @@ public final class ReplicationCommand {
         throw new StartException(
             "some versions were not sent: remove the cause, then run coffer replication resync");
       }
-      if (waits && !withoutKms && rules.stream().anyMatch(ShownRule::leavesOutKms)) {
+      if (waits && !withoutKms && rules.stream().anyMatch(shown -> shown.leavesOut(Omission.KMS))) {
         throw new StartException(
             "versions under SSE-KMS were not sent: give the rule a ReplicaKmsKeyID and run coffer"
                 + " replication resync, or add --without-kms");

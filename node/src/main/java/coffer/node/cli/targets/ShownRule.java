@@ -76,8 +76,8 @@ record ShownRule(
         && (waiting > 0 || dropped > 0 || searching || resync != null && !resync.finished());
   }
 
-  boolean leavesOutKms() {
-    return leftOut.stream().anyMatch(some -> some.reason().equals(Omission.KMS.reason()));
+  boolean leavesOut(Omission omission) {
+    return leftOut.stream().anyMatch(some -> some.reason().equals(omission.reason()));
   }
 
   String text() {

@@ -40,4 +40,10 @@ public record State(TagSet tags, ObjectLock lock) {
       throw new StoreException(Failure.INVALID_ARGUMENT, "its retention is unreadable");
     }
   }
+
+  /** Whether one retention is at least as long and as strict as the other. */
+  public static boolean covers(Retention one, Retention other) {
+    return !one.until().isBefore(other.until())
+        && (one.mode() == other.mode() || one.mode() == Retention.Mode.COMPLIANCE);
+  }
 }

@@ -1,7 +1,6 @@
 package coffer.node.importer.object;
 
 import coffer.node.client.listing.State;
-import coffer.store.lock.Retention;
 import coffer.store.object.TagSet;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,7 +37,7 @@ record StateMerge(State result, List<String> conflicts) {
     }
     var inForce = target.lock().retention().filter(present -> present.until().isAfter(now));
     if (inForce.isPresent()
-        && lock.retention().filter(wanted -> covers(wanted, inForce.get())).isEmpty()) {
+        && lock.retention().filter(wanted -> State.covers(wanted, inForce.get())).isEmpty()) {
       lock = lock.withRetention(inForce);
       conflicts.add("the target keeps a retention that is longer or stricter than the source's");
     } else if (lock.retention().filter(wanted -> !wanted.until().isAfter(now)).isPresent()) {
@@ -48,10 +47,5 @@ record StateMerge(State result, List<String> conflicts) {
     return new StateMerge(
         new State(tags.size() > TagSet.OF_OBJECT_MAX ? target.tags() : new TagSet(tags), lock),
         conflicts);
-  }
-
-  private static boolean covers(Retention one, Retention other) {
-    return !one.until().isBefore(other.until())
-        && (one.mode() == other.mode() || one.mode() == Retention.Mode.COMPLIANCE);
   }
 }
