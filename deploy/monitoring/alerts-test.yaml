@@ -3,12 +3,20 @@ rule_files: [alerts.yaml]
 evaluation_interval: 1m
 
 tests:
-  - name: backups stop
+  - name: Backups stop in one store, and never begin in another.
     interval: 4m
     input_series:
       - { series: 'coffer_backup_last_success_timestamp_seconds{job="coffer", instance="a"}', values: '60x600' }
       - { series: 'coffer_backup_last_success_timestamp_seconds{job="never", instance="b"}', values: '0x600' }
     alert_rule_test:
+      - { eval_time: 35h, alertname: CofferNoBackup }
+      - eval_time: 37h
+        alertname: CofferNoBackup
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: never }
+            exp_annotations:
+              summary: never has never had a complete backup
+              description: A deletion is final, whatever the redundancy. Schedule "coffer backup"; see docs/operate/backup.md.
       - { eval_time: 35h, alertname: CofferBackupOverdue }
       - eval_time: 37h
         alertname: CofferBackupOverdue
@@ -39,12 +47,15 @@ tests:
       - { series: 'up{job="coffer", instance="a"}', values: '1x60' }
       - { series: 'up{job="coffer", instance="b"}', values: '1x60' }
       - { series: 'up{job="coffer", instance="c"}', values: '0x60' }
+      - { series: 'coffer_health_condition{job="coffer", instance="a", condition="NODES_DOWN", severity="warning"}', values: '1x60' }
       - { series: 'coffer_peers_reachable{job="coffer", instance="a"}', values: '1x60' }
       - { series: 'coffer_peers_reachable{job="coffer", instance="b"}', values: '1x60' }
       - { series: 'coffer_index_leader{job="coffer", instance="a", group="region"}', values: '1x60' }
       - { series: 'coffer_index_leader{job="coffer", instance="b", group="region"}', values: '0x60' }
     alert_rule_test:
       - { eval_time: 50m, alertname: CofferDown }
+      - { eval_time: 50m, alertname: CofferNotScraped }
+      - { eval_time: 50m, alertname: CofferNodesMissing }
       - { eval_time: 50m, alertname: CofferNoLeader }
       - { eval_time: 50m, alertname: CofferNodesSeparated }
       - { eval_time: 10m, alertname: CofferNodeDown }
@@ -86,6 +97,7 @@ tests:
   - name: A tenth of the requests fails. Blobs are missing; node b heals them.
     interval: 1m
     input_series:
+      - { series: 'up{job="coffer", instance="a"}', values: '1x140' }
       - { series: 'coffer_requests_total{job="coffer", instance="a", operation="GetObject", status="200"}', values: '0+90x120' }
       - { series: 'coffer_requests_total{job="coffer", instance="a", operation="PutObject", status="503"}', values: '0+10x120' }
       - { series: 'coffer_runs_missing{job="coffer", instance="a"}', values: '5x120' }
@@ -146,6 +158,7 @@ tests:
   - name: On node a one drive is missing, one is nearly full and one had errors. The only drive of node b is nearly full.
     interval: 1m
     input_series:
+      - { series: 'up{job="coffer", instance="a"}', values: '1x140' }
       - { series: 'coffer_drive_state{job="coffer", instance="a", drive="/mnt/1", state="missing"}', values: '1x90' }
       - { series: 'coffer_drive_state{job="coffer", instance="a", drive="/mnt/2", state="missing"}', values: '0x90' }
       - { series: 'coffer_drive_state{job="coffer", instance="a", drive="/mnt/2", state="drained"}', values: '1x90' }
@@ -172,6 +185,7 @@ tests:
   - name: Conditions that last fire once for the cluster; those that pass, and notes, do not.
     interval: 1m
     input_series:
+      - { series: 'up{job="coffer", instance="a"}', values: '1x140' }
       - { series: 'coffer_health_condition{job="coffer", instance="a", condition="BLOBS_LOST", severity="error"}', values: '5x130' }
       - { series: 'coffer_health_condition{job="coffer", instance="b", condition="BLOBS_LOST", severity="error"}', values: '5x130' }
       - { series: 'coffer_health_condition{job="coffer", instance="a", condition="DISK_FULL", severity="error"}', values: '1x130' }
@@ -286,3 +300,62 @@ tests:
             exp_annotations:
               summary: The bucket quotas of coffer keep refusing writes
               description: The clients' errors name the quota. Raise it or delete data; see docs/reference/quotas.md.
+
+  - name: All pods of one cluster are pending, and one pod of another.
+    interval: 1m
+    input_series:
+      - { series: 'up{job="coffer-gone", instance="a"}', values: '1x5 stale' }
+      - { series: 'up{job="coffer", instance="a"}', values: '1x60' }
+      - { series: 'up{job="coffer", instance="b"}', values: '1x60' }
+      - { series: 'up{job="coffer", instance="c"}', values: '1x5 stale' }
+      - { series: 'coffer_health_condition{job="coffer", instance="a", condition="NODES_DOWN", severity="warning"}', values: '0x5 1x55' }
+    alert_rule_test:
+      - { eval_time: 5m, alertname: CofferDown }
+      - eval_time: 10m
+        alertname: CofferDown
+        exp_alerts:
+          - exp_labels: { severity: page, job: coffer-gone }
+            exp_annotations:
+              summary: No node of coffer-gone responds
+              description: Clients get no response. Check the service and its log on each machine.
+      - { eval_time: 15m, alertname: CofferNodesMissing }
+      - eval_time: 25m
+        alertname: CofferNodesMissing
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: coffer }
+            exp_annotations:
+              summary: coffer has nodes that are down (1)
+              description: Prometheus does not see all of them fail. "coffer status" names them; in Kubernetes, look for pods that are pending.
+
+  - name: No node is scraped.
+    interval: 1m
+    input_series:
+      - { series: 'up{job="other", instance="a"}', values: '1x10' }
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: CofferNotScraped
+        exp_alerts:
+          - exp_labels: { severity: page }
+            exp_annotations:
+              summary: Prometheus finds no node of Coffer
+              description: No other alert can fire. Check that the nodes exist, and that the name of their scrape job contains "coffer".
+
+  - name: Node b has counted its troubles before its first scrape. Node a has none.
+    interval: 1m
+    input_series:
+      - { series: 'coffer_index_refused_total{job="coffer", instance="a"}', values: '_x10 0x400' }
+      - { series: 'coffer_index_refused_total{job="coffer", instance="b"}', values: '_x10 3x400' }
+      - { series: 'coffer_index_damaged_total{job="coffer", instance="b"}', values: '_x10 3x400' }
+      - { series: 'coffer_copies_damaged_total{job="coffer", instance="c"}', values: '_x10 3x400' }
+      - { series: 'coffer_drive_errors_total{job="coffer", instance="b", drive="data"}', values: '_x10 3x400' }
+      - { series: 'coffer_audit_lost_total{job="coffer", instance="b"}', values: '_x10 3x400' }
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing", instance!=""})
+        eval_time: 12m
+        exp_samples:
+          - { labels: '{alertname="CofferEditedData", instance="b"}', value: 1 }
+          - { labels: '{alertname="CofferDamagedData", instance="b"}', value: 1 }
+          - { labels: '{alertname="CofferDamagedData", instance="c"}', value: 1 }
+          - { labels: '{alertname="CofferDriveErrors", instance="b"}', value: 1 }
+          - { labels: '{alertname="CofferAuditLost", instance="b"}', value: 1 }
+      - { expr: 'ALERTS{instance!=""}', eval_time: 380m, exp_samples: [] }

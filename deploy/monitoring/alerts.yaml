@@ -3,13 +3,25 @@
 groups:
   - name: coffer
     rules:
+      # Kubernetes lists no pod that waits for a machine or a volume, so such a pod has no "up" at all.
       - alert: CofferDown
-        expr: sum by (job) (up{job=~".*coffer.*"}) == 0
+        expr: >-
+          sum by (job) (up{job=~".*coffer.*"}) == 0
+          or (count by (job) (last_over_time(up{job=~".*coffer.*"}[6h])) unless count by (job) (up))
         for: 2m
         labels: { severity: page }
         annotations:
           summary: No node of {{ $labels.job }} responds
           description: Clients get no response. Check the service and its log on each machine.
+
+      # Takes over when CofferDown has forgotten the last job.
+      - alert: CofferNotScraped
+        expr: absent_over_time(up{job=~".*coffer.*"}[6h])
+        for: 5m
+        labels: { severity: page }
+        annotations:
+          summary: Prometheus finds no node of Coffer
+          description: No other alert can fire. Check that the nodes exist, and that the name of their scrape job contains "coffer".
 
       - alert: CofferNodeDown
         expr: up{job=~".*coffer.*"} == 0
@@ -19,6 +31,14 @@ groups:
           summary: Node {{ $labels.instance }} does not respond
           description: >-
             The other nodes serve its buckets, and it catches up when it is back. Repair or replace it before another node fails.
+
+      - alert: CofferNodesMissing
+        expr: max by (job) (coffer_health_condition{condition="NODES_DOWN"}) > sum by (job) (1 - up)
+        for: 15m
+        labels: { severity: ticket }
+        annotations:
+          summary: '{{ $labels.job }} has nodes that are down ({{ $value }})'
+          description: Prometheus does not see all of them fail. "coffer status" names them; in Kubernetes, look for pods that are pending.
 
       # A node that is starved of CPU is slow on and off.
       - alert: CofferNodesSlow
@@ -162,8 +182,10 @@ groups:
           summary: Drive {{ $labels.drive }} of node {{ $labels.instance }} is {{ $labels.state }}
           description: '"coffer drive list" on that node shows the cause. Mount or replace the drive before another one fails.'
 
+      # Here and below: increase() does not count the first value of a series, such as what a new node finds at its start.
       - alert: CofferDriveErrors
-        expr: increase(coffer_drive_errors_total[6h]) > 0
+        expr: >-
+          increase(coffer_drive_errors_total[6h]) > 0 or (coffer_drive_errors_total > 0 unless coffer_drive_errors_total offset 6h)
         labels: { severity: ticket }
         annotations:
           summary: Drive {{ $labels.drive }} of node {{ $labels.instance }} had I/O errors
@@ -208,8 +230,8 @@ groups:
 
       - alert: CofferDamagedData
         expr: >-
-          increase(coffer_copies_damaged_total[6h]) > 0
-          or increase(coffer_index_damaged_total[6h]) > 0
+          increase(coffer_copies_damaged_total[6h]) > 0 or (coffer_copies_damaged_total > 0 unless coffer_copies_damaged_total offset 6h)
+          or increase(coffer_index_damaged_total[6h]) > 0 or (coffer_index_damaged_total > 0 unless coffer_index_damaged_total offset 6h)
         labels: { severity: ticket }
         annotations:
           summary: Node {{ $labels.instance }} found damaged data on its disk
@@ -218,7 +240,8 @@ groups:
             it if this happens again.
 
       - alert: CofferEditedData
-        expr: increase(coffer_index_refused_total[6h]) > 0
+        expr: >-
+          increase(coffer_index_refused_total[6h]) > 0 or (coffer_index_refused_total > 0 unless coffer_index_refused_total offset 6h)
         labels: { severity: page }
         annotations:
           summary: Index rows of node {{ $labels.instance }} were changed outside Coffer
@@ -276,8 +299,17 @@ groups:
           summary: '{{ $labels.job }} has had no complete backup for 36 hours'
           description: Look at the output of the last "coffer backup".
 
+      - alert: CofferNoBackup
+        expr: max by (job) (coffer_backup_last_success_timestamp_seconds) == 0
+        for: 36h
+        labels: { severity: ticket }
+        annotations:
+          summary: '{{ $labels.job }} has never had a complete backup'
+          description: A deletion is final, whatever the redundancy. Schedule "coffer backup"; see docs/operate/backup.md.
+
       - alert: CofferAuditLost
-        expr: increase(coffer_audit_lost_total[6h]) > 0
+        expr: >-
+          increase(coffer_audit_lost_total[6h]) > 0 or (coffer_audit_lost_total > 0 unless coffer_audit_lost_total offset 6h)
         labels: { severity: ticket }
         annotations:
           summary: Node {{ $labels.instance }} lost audit records
