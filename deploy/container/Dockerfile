@@ -10,7 +10,7 @@ RUN groupadd --gid 10001 coffer \
 # Unpacked here, not copied: the ahead-of-time cache knows files by their times, which a copy would round.
 ADD target/coffer-*-linux-*.tar.gz /opt/
 RUN cd /opt && ln -s coffer-* coffer && echo /data/node > coffer/node/data-folder
-COPY container/start container/ready container/join-secret /opt/coffer/container/
+COPY container/start container/ready container/join-secret container/roll-out /opt/coffer/container/
 
 ENV PATH=/opt/coffer/container:/opt/coffer/bin:/usr/local/bin:/usr/bin:/bin
 USER 10001:10001

@@ -1,4 +1,4 @@
-# A cluster of three zones on one machine, S3 on ports 9000 to 9002. In this folder, after the image was built:
+# A cluster of three zones on one machine, S3 over HTTPS on ports 9000 to 9002. In this folder, after the image was built:
 #   COFFER_ROOT_ACCESS_KEY_ID=admin COFFER_ROOT_SECRET_ACCESS_KEY=$(openssl rand -hex 20) docker compose up
 name: coffer
 
@@ -6,13 +6,17 @@ x-environment: &environment
   COFFER_ROOT_ACCESS_KEY_ID: ${COFFER_ROOT_ACCESS_KEY_ID:?}
   COFFER_ROOT_SECRET_ACCESS_KEY: ${COFFER_ROOT_SECRET_ACCESS_KEY:?}
   COFFER_JOIN_TOKEN: ${COFFER_JOIN_TOKEN:-}
-  # For each node, since they share the machine.
-  COFFER_MEMORY: ${COFFER_MEMORY:-2GiB}
+  # Each zone has one node, which would hold the only copy of a directory bucket.
+  COFFER_SINGLE_NODE_ZONES: ${COFFER_SINGLE_NODE_ZONES:-false}
 
 x-node: &node
   image: ${COFFER_IMAGE:-coffer}
   read_only: true
-  tmpfs: /tmp
+  # Native libraries are loaded from there.
+  tmpfs: /tmp:exec
+  # Each node sizes itself by this limit. The second is equal, so that keys are not swapped out.
+  mem_limit: ${COFFER_MEMORY:-2GiB}
+  memswap_limit: ${COFFER_MEMORY:-2GiB}
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
   restart: unless-stopped

@@ -12,9 +12,8 @@ zones:
   - name: zone3-az1
     topologyZone: ""
 nodesPerZone: 1                  # three, to survive the loss of a node within its zone
-
-# Zones whose pods take over changes that need a restart. One at a time: more than one node in two zones must not be away.
-rollout: []
+# Allows directory buckets in a zone with one node, which holds their only copy.
+singleNodeZones: false
 
 # Secret with access-key-id, secret-access-key and passphrase, made before the installation. Without the passphrase
 # nothing can be read again.
@@ -22,8 +21,9 @@ rootSecret: coffer-root
 # The former rootSecret, while the root key is rotated: each pod then changes to the passphrase and the root-key in rootSecret
 # before it starts. See docs/operate/leaks.md.
 previousRootSecret: ""
-# Secret with which nodes without data join the cluster; "join-secret" in any pod prints a new one, and a ConfigMap
-# with the cluster's id whose name ends in -store. While either exists, a pod with an empty volume founds no other cluster.
+# Secret with which nodes without data join the cluster; "join-secret" in any pod prints a new one, valid for an hour, and a
+# ConfigMap with the cluster's id whose name ends in -store. While either exists, a pod with an empty volume founds no other
+# cluster. It also prints a ConfigMap with the built-in certificate authority, whose name ends in -authority.
 joinSecret: coffer-join
 # The same protection from the values: the id that "coffer status" shows, in quotes. Empty at the installation.
 clusterId: ""
@@ -37,12 +37,14 @@ kmsKeys: []                      # for example [{ alias: alias/orders, rotation-
 queues: []                       # for example [order-events]
 javaOptions: ""                  # for example -Xmx2g
 logFormat: text                  # or json
-tls: false                       # HTTPS for clients, with a certificate of the cluster's own authority
+# HTTPS for clients, with a certificate of the cluster's own authority. null: yes, unless there are trustedProxies.
+tls: null
 # HTTPS with your own certificate: a Secret with tls.crt and tls.key, as cert-manager writes it. Renewals need no restart.
 tlsSecret: ""
 # Addresses of the ingress or load balancer whose headers name the client and its protocol, for example [10.42.7.0/24].
 trustedProxies: []
-# A Secret with the key token. Status and metrics then require authentication, and the ServiceMonitor sends that token.
+# A Secret with the key token, which opens status and metrics, and which the ServiceMonitor sends. Empty: the chart generates
+# one. Name your own if you use "helm template", as Argo CD does: that would generate another token each time.
 monitoringSecret: ""
 
 # A pod that is told to stop turns unready, accepts connections for delaySeconds more, and then gives transfers up to
@@ -61,10 +63,10 @@ storage:
 resources:
   requests: { cpu: "1", memory: 2Gi }
   limits: { memory: 4Gi }
-# What a zone does when it has more nodes than machines: ScheduleAnyway or DoNotSchedule.
-whenUnsatisfiable: ScheduleAnyway
+# A pod waits until it has a machine to itself. With ScheduleAnyway, pods share machines and fail together: only for trials.
+whenUnsatisfiable: DoNotSchedule
 
-# A CronJob that backs the cluster up through its first pod, and then prunes old backups.
+# A CronJob that backs the cluster up through its first pod, verifies the backups, and then prunes old ones.
 backup:
   to: ""                         # s3://BUCKET/PREFIX in another store; empty: no backups
   secret: ""                     # a Secret with AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and, unless on AWS, AWS_ENDPOINT_URL
@@ -79,4 +81,7 @@ networkPolicy:
 serviceMonitor:
   enabled: false                 # needs the Prometheus operator
   interval: 30s
+  # How Prometheus verifies the nodes. Default: the name of the Service, by the built-in authority or by ca.crt in tlsSecret.
+  # For a public certificate, for example { serverName: s3.example.org }.
+  tlsConfig: {}
   labels: {}

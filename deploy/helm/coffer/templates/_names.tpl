@@ -3,7 +3,7 @@
 {{- end }}
 
 {{- define "coffer.scheme" -}}
-{{- if or .Values.tls .Values.tlsSecret }}https{{ else }}http{{ end }}
+{{- if or .Values.tls .Values.tlsSecret (and (kindIs "invalid" .Values.tls) (not .Values.trustedProxies)) }}https{{ else }}http{{ end }}
 {{- end }}
 
 {{- define "coffer.selector" -}}
@@ -17,11 +17,16 @@ app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
 app.kubernetes.io/managed-by: {{ .Release.Service }}
 {{- end }}
 
-{{- define "coffer.config" -}}
-{{ .Values.config }}
-{{- if .Values.monitoringSecret }}
-monitoring.token-file = /monitoring/token
+{{- define "coffer.monitoringSecret" -}}
+{{ .Values.monitoringSecret | default (printf "%s-monitoring" (include "coffer.name" .)) }}
 {{- end }}
+
+{{- define "coffer.config" -}}
+monitoring.token-file = /monitoring/token
+{{- if eq (include "coffer.scheme" .) "http" }}
+tls = false
+{{- end }}
+{{ .Values.config }}
 {{- range $setting, $declared := dict "buckets" .Values.buckets "kms-keys" .Values.kmsKeys "queues" .Values.queues }}
 {{- with $declared }}
 {{ printf "%s = ${?%s} %s" $setting $setting (toPrettyJson .) }}

@@ -44,7 +44,14 @@ spec:
             - name: backup
               image: {{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
               imagePullPolicy: {{ .Values.image.pullPolicy }}
-              command: [bash, -c, 'coffer backup --to "$BACKUP_TO" && coffer backup prune --to "$BACKUP_TO" --keep "$BACKUP_KEEP"']
+              command:
+                - bash
+                - -ec
+                - |
+                  ulimit -c 0
+                  coffer backup --to "$BACKUP_TO"
+                  coffer backup verify --to "$BACKUP_TO"
+                  coffer backup prune --to "$BACKUP_TO" --keep "$BACKUP_KEEP"
               env:
                 - { name: BACKUP_TO, value: {{ $backup.to | quote }} }
                 - { name: BACKUP_KEEP, value: {{ $backup.keep | quote }} }

@@ -8,6 +8,8 @@ metadata:
     {{- include "coffer.labels" . | nindent 4 }}
 spec:
   maxUnavailable: 1
+  # Or no upgrade could replace a pod that keeps failing.
+  unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels:
       {{- include "coffer.selector" . | nindent 6 }}
@@ -32,7 +34,6 @@ spec:
               {{- include "coffer.selector" . | nindent 14 }}
       ports: [{ port: calls }, { port: raft }, { port: actors }]
 {{- end }}
-{{- if include "coffer.config" . }}
 ---
 apiVersion: v1
 kind: Secret
@@ -42,6 +43,18 @@ metadata:
     {{- include "coffer.labels" . | nindent 4 }}
 stringData:
   coffer.conf: {{ include "coffer.config" . | quote }}
+{{- if not .Values.monitoringSecret }}
+{{- $existing := lookup "v1" "Secret" .Release.Namespace (include "coffer.monitoringSecret" .) }}
+---
+apiVersion: v1
+kind: Secret
+metadata:
+  name: {{ include "coffer.monitoringSecret" . }}
+  labels:
+    {{- include "coffer.labels" . | nindent 4 }}
+data:
+  # Nodes read it at their start, so an upgrade keeps it.
+  token: {{ dig "data" "token" (randAlphaNum 48 | b64enc) $existing | quote }}
 {{- end }}
 {{- if .Values.serviceMonitor.enabled }}
 ---
@@ -63,12 +76,22 @@ spec:
     - port: s3
       path: /-/metrics
       interval: {{ .Values.serviceMonitor.interval }}
-      {{- with .Values.monitoringSecret }}
-      authorization: { credentials: { name: {{ . | quote }}, key: token } }
-      {{- end }}
+      authorization: { credentials: { name: {{ include "coffer.monitoringSecret" . | quote }}, key: token } }
+      # A pod's address changes with each restart, and its counters would begin a new series.
+      relabelings:
+        - { sourceLabels: [__meta_kubernetes_pod_name], targetLabel: instance }
       {{- if eq (include "coffer.scheme" .) "https" }}
       scheme: https
-      # The certificate has no addresses of pods.
-      tlsConfig: { insecureSkipVerify: true }
+      tlsConfig:
+        {{- if .Values.serviceMonitor.tlsConfig }}
+        {{- toYaml .Values.serviceMonitor.tlsConfig | nindent 8 }}
+        {{- else }}
+        serverName: {{ $name }}.{{ .Release.Namespace }}.svc
+        {{- if .Values.tlsSecret }}
+        ca: { secret: { name: {{ .Values.tlsSecret | quote }}, key: ca.crt } }
+        {{- else }}
+        ca: { configMap: { name: {{ .Values.joinSecret }}-authority, key: ca.pem } }
+        {{- end }}
+        {{- end }}
       {{- end }}
 {{- end }}

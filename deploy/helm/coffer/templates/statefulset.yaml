@@ -26,6 +26,14 @@
 {{- end }}
 {{- $_ := set $drain $key (int $seconds) }}
 {{- end }}
+{{- if not (or (kindIs "invalid" .Values.tls) (kindIs "bool" .Values.tls)) }}
+{{- fail "tls needs true, false or null" }}
+{{- end }}
+{{- /* Only pods with TLS are given a domain. */}}
+{{- $running := lookup "apps/v1" "StatefulSet" .Release.Namespace (trimSuffix "-0" $founder) }}
+{{- if and $running (kindIs "invalid" .Values.tls) (not .Values.tlsSecret) (ne (toJson $running.spec | contains "--domain") (eq $scheme "HTTPS")) }}
+{{- fail "this upgrade would change how clients connect: set tls to true for HTTPS, or to false for HTTP" }}
+{{- end }}
 {{- range $zone := .Values.zones }}
 ---
 apiVersion: apps/v1
@@ -39,11 +47,9 @@ spec:
   serviceName: {{ $name }}-nodes
   replicas: {{ $.Values.nodesPerZone }}
   podManagementPolicy: Parallel
-  minReadySeconds: 10
+  # Kubernetes would restart a pod of each zone at once. The job in rollout.yaml restarts one at a time.
   updateStrategy:
-    type: RollingUpdate
-    rollingUpdate:
-      partition: {{ has $zone.name $.Values.rollout | ternary 0 $.Values.nodesPerZone }}
+    type: OnDelete
   selector:
     matchLabels:
       {{- include "coffer.selector" $ | nindent 6 }}
@@ -67,18 +73,34 @@ spec:
         fsGroup: 10001
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile: { type: RuntimeDefault }
-      {{- with $zone.topologyZone }}
       affinity:
+        {{- with $zone.topologyZone }}
         nodeAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             nodeSelectorTerms:
               - matchExpressions:
                   - { key: topology.kubernetes.io/zone, operator: In, values: [{{ . | quote }}] }
-      {{- end }}
+        {{- else }}
+        # Not required, since machines need not have this label.
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: topology.kubernetes.io/zone
+                labelSelector:
+                  matchLabels:
+                    {{- include "coffer.selector" $ | nindent 20 }}
+                  matchExpressions:
+                    - { key: coffer/zone, operator: NotIn, values: [{{ $zone.name | quote }}] }
+        {{- end }}
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: {{ $.Values.whenUnsatisfiable }}
+          {{- if eq $.Values.whenUnsatisfiable "DoNotSchedule" }}
+          # Without this, all pods on the only machine would count as evenly spread.
+          minDomains: {{ mul (len $.Values.zones) $.Values.nodesPerZone }}
+          {{- end }}
           labelSelector:
             matchLabels:
               {{- include "coffer.selector" $ | nindent 14 }}
@@ -92,8 +114,11 @@ spec:
             - $(POD).{{ $name }}-nodes.$(NAMESPACE).svc
             - --zone
             - {{ $zone.name }}
-            {{- if eq $scheme "HTTPS" }}
+            {{- /* Otherwise the node decides, and refuses to turn on TLS for a store that has served plain HTTP. */}}
+            {{- if or $.Values.tls $.Values.tlsSecret }}
             - --tls
+            {{- end }}
+            {{- if eq $scheme "HTTPS" }}
             - --domain
             - {{ $name }}.{{ $.Release.Namespace }}.svc
             {{- end }}
@@ -107,10 +132,8 @@ spec:
             - --trusted-proxy
             - {{ . | quote }}
             {{- end }}
-            {{- if include "coffer.config" $ }}
             - --config
             - /etc/coffer/coffer.conf
-            {{- end }}
           env:
             - { name: POD, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
             - { name: NAMESPACE, valueFrom: { fieldRef: { fieldPath: metadata.namespace } } }
@@ -137,6 +160,9 @@ spec:
             # These are not in coffer.conf, because a pod of an earlier release would refuse that file.
             - { name: COFFER_DRAIN_DELAY, value: {{ $drain.delaySeconds }}s }
             - { name: COFFER_DRAIN_TIMEOUT, value: {{ $drain.timeoutSeconds }}s }
+            {{- with $.Values.singleNodeZones }}
+            - { name: COFFER_SINGLE_NODE_ZONES, value: {{ . | quote }} }
+            {{- end }}
             - { name: COFFER_LOG_FORMAT, value: {{ $.Values.logFormat }} }
             {{- with $.Values.javaOptions }}
             - { name: COFFER_JAVA_OPTS, value: {{ . | quote }} }
@@ -179,26 +205,18 @@ spec:
             # The whole Secret: single files of it would not be renewed.
             - { name: tls, mountPath: /tls, readOnly: true }
             {{- end }}
-            {{- if include "coffer.config" $ }}
             - { name: config, mountPath: /etc/coffer, readOnly: true }
-            {{- end }}
-            {{- if $.Values.monitoringSecret }}
             - { name: monitoring, mountPath: /monitoring, readOnly: true }
-            {{- end }}
       volumes:
         # Absent until the cluster is founded.
         - { name: join, secret: { secretName: {{ $.Values.joinSecret }}, optional: true } }
         - { name: store, configMap: { name: {{ $.Values.joinSecret }}-store, optional: true } }
         - { name: tmp, emptyDir: {} }
-        {{- with $.Values.monitoringSecret }}
-        - { name: monitoring, secret: { secretName: {{ . | quote }}, defaultMode: 0440 } }
-        {{- end }}
+        - { name: monitoring, secret: { secretName: {{ include "coffer.monitoringSecret" $ | quote }}, defaultMode: 0440 } }
         {{- with $.Values.tlsSecret }}
         - { name: tls, secret: { secretName: {{ . | quote }}, defaultMode: 0440 } }
         {{- end }}
-        {{- if include "coffer.config" $ }}
         - { name: config, secret: { secretName: {{ $name }}-config } }
-        {{- end }}
   volumeClaimTemplates:
     - metadata: { name: data }
       spec:
