@@ -62,9 +62,11 @@ record HealthEndpoint(
     }
     boolean stop =
         request.query().first("maintenance").filter("true"::equalsIgnoreCase).isPresent();
+    boolean restart = request.query().first("restart").filter("true"::equalsIgnoreCase).isPresent();
+    var ofStop = restart ? Probe.NODE_MAY_RESTART : Probe.NODE_MAY_STOP;
     return monitoring
         .store()
-        .apply(stop ? Probe.NODE_MAY_STOP : asked)
+        .apply(stop ? ofStop : asked)
         .exceptionally(_ -> false)
         .thenCompose(yes -> yes ? text(200, "ok\n") : text(stop ? 412 : 503, "not ok\n"));
   }

@@ -35,7 +35,9 @@ public record Monitoring(
     READABLE,
     WRITABLE,
     /** Whether reads and writes would go on without this node. */
-    NODE_MAY_STOP
+    NODE_MAY_STOP,
+    /** The same, but the directory buckets of a zone that can never spare a node may pause. */
+    NODE_MAY_RESTART
   }
 
   @Override

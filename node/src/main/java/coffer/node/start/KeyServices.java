@@ -223,6 +223,8 @@ final class KeyServices {
               health.recent().filter(StoreProbes::writable).isPresent());
       case NODE_MAY_STOP ->
           health.status().thenApply(status -> StoreProbes.mayStop(status, nodeId));
+      case NODE_MAY_RESTART ->
+          health.status().thenApply(status -> StoreProbes.mayRestart(status, nodeId));
     };
   }
 

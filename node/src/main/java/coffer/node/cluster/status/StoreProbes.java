@@ -36,6 +36,11 @@ public final class StoreProbes {
     return status.nodes().size() > 1 && new StopCheck(status, true).node(nodeId).isEmpty();
   }
 
+  /** The same for a restart, see {@link StopCheck#ofRestart}. */
+  public static boolean mayRestart(ClusterStatus status, String nodeId) {
+    return status.nodes().size() > 1 && StopCheck.ofRestart(status, nodeId).isEmpty();
+  }
+
   private static boolean lacks(ClusterStatus status, ConditionKind... kinds) {
     var names = Stream.of(kinds).map(ConditionKind::name).toList();
     return status.conditions().stream().map(Condition::name).noneMatch(names::contains);

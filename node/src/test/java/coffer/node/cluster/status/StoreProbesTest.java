@@ -11,11 +11,12 @@ final class StoreProbesTest {
   private void assertAnswers(boolean readable, boolean writable, boolean mayStop) {
     var status = cluster.status();
     assertEquals(
-        List.of(readable, writable, mayStop),
+        List.of(readable, writable, mayStop, mayStop),
         List.of(
             StoreProbes.readable(status),
             StoreProbes.writable(status),
-            StoreProbes.mayStop(status, "b")));
+            StoreProbes.mayStop(status, "b"),
+            StoreProbes.mayRestart(status, "b")));
   }
 
   @Test
