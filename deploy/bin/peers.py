@@ -134,7 +134,9 @@ def start_node(server: Server, join: list[str], programs: Path = BIN) -> None:
     words = [str(programs / "coffer"), "serve", *folders(server.drives[node]), f"--host={ADDRESS}", f"--port={port_of(server) + node}"]
     if server.certificates:
         words += [f"--tls-certificate-file={server.certificates / CERTIFICATE}", f"--tls-key-file={server.certificates / KEY}"]
-    launch(server, [*words, *place(server, node), *join], {})
+    # Only this namespace reaches ADDRESS, so the node needs no TLS, and may show its status.
+    options = os.environ.get("COFFER_JAVA_OPTS", "") + " -Dcoffer.private-network=true"
+    launch(server, [*words, *place(server, node), *join], {"COFFER_JAVA_OPTS": options})
     wait_for_page(server, node, "/-/ready")
 
 
