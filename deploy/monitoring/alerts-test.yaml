@@ -275,7 +275,7 @@ tests:
           - exp_labels: { severity: ticket, job: coffer, condition: EVENTS_DROPPED }
             exp_annotations:
               summary: coffer has dropped events (7)
-              description: They exceeded a target's limit, or their target was deleted. "coffer status" names the targets.
+              description: They expired in a queue, or no target would take them. "coffer status" names the targets, and "coffer target acknowledge" ends this alert.
 
   - name: A bucket fills its quota and keeps refusing writes; an account refuses a single one.
     interval: 1m

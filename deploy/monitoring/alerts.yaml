@@ -290,7 +290,7 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: '{{ $labels.job }} has dropped events ({{ $value }})'
-          description: They exceeded a target's limit, or their target was deleted. "coffer status" names the targets.
+          description: They expired in a queue, or no target would take them. "coffer status" names the targets, and "coffer target acknowledge" ends this alert.
 
       - alert: CofferBackupOverdue
         expr: time() - max by (job) (coffer_backup_last_success_timestamp_seconds > 0) > 36 * 3600

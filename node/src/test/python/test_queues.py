@@ -134,9 +134,9 @@ class Queues(unittest.TestCase):
         self.assertEqual((0, 0), self.counts())
         self.refused("ReceiptHandleIsInvalid", SQS.delete_message, QueueUrl=self.url, ReceiptHandle=message["ReceiptHandle"])
 
-    def test_full_queue_refuses_writes_if_told_to(self):
+    def test_full_queue_refuses_writes(self):
         self.subscribe()
-        self.configure(CofferMaximumBacklogSize="8192", CofferWhenFull="refuse")
+        self.configure(CofferMaximumBacklogSize="8192")
         once = ROOT.client("s3", config=Config(retries={"total_max_attempts": 1}))
         write = {"Bucket": self.name, "Key": "k" * 1000, "Body": b""}
         self.refused("SlowDown", lambda: [once.put_object(**write) for _ in range(10)])

@@ -95,8 +95,8 @@ class SecondSiteTest(unittest.TestCase):
         s3.upload_file(str(large), BUCKET, "large", {"ServerSideEncryption": "aws:kms"})
 
     def outage(self, first: Any, second: Any) -> None:
-        """Changes are dropped at the bound, the rest loses its rule, and the second site has a newer version."""
-        update = 'coffer target update site other --access-key "$SECOND_KEY" --max-bytes 1KiB'
+        """Changes wait and lose their rule, and the second site has a newer version."""
+        update = 'coffer target update site other --access-key "$SECOND_KEY"'
         failed = self.follow(f"COFFER_TARGET_SECRET=wrong-secret {update}; coffer target test site other 2>&1", 1)
         self.assertIn("SignatureDoesNotMatch", failed)
         for _ in range(LATE):

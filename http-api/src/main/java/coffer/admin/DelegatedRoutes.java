@@ -55,9 +55,7 @@ public final class DelegatedRoutes {
       @Nullable String bytesPerSecond,
       @Nullable String encryption,
       @Nullable String owners,
-      @Nullable String maxAgeSeconds,
-      @Nullable String maxBytes,
-      @Nullable String whenFull) {}
+      @Nullable String maxBytes) {}
 
   record TargetTest(String kind, String name, @Nullable String bucket) {}
 

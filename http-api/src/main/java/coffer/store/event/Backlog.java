@@ -9,8 +9,8 @@ import java.util.Optional;
  * @param bytes of the entries, which the {@link Bound} limits
  * @param objectBytes the sum of their {@link Event#createdBytes}
  * @param oldest the time of the first entry
- * @param dropped events that were lost at the bound, or for want of their target
- * @param settled how many of those were {@link Outboxes#settle made up for}
+ * @param dropped events that expired in a queue, or that no target would take
+ * @param settled how many of those were {@link Outboxes#settle made up for or acknowledged}
  */
 public record Backlog(
     String outbox,

@@ -15,12 +15,12 @@ public record BoundedBacklog(Backlog backlog, Optional<Bound> bound) {
   /** Whether writes that cause an event for it get SlowDown, or are about to. */
   public boolean refusesWrites(Instant now) {
     return bound
-        .filter(Bound::refusesWrites)
         .filter(of -> backlog.entries() > 0)
         .filter(
             of ->
                 backlog.bytes() + EVENT_BYTES > of.bytes()
-                    || backlog.oldest().filter(time -> of.outlived(time, now)).isPresent())
+                    || (of.refusesWrites()
+                        && backlog.oldest().filter(time -> of.outlived(time, now)).isPresent()))
         .isPresent();
   }
 }

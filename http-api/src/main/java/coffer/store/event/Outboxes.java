@@ -6,8 +6,8 @@ import java.util.function.Consumer;
 
 /**
  * The events that wait for their targets. An event commits in the same log entry as its change, and
- * stays until it is removed or exceeds the target's {@link Bound}. An outbox is named by the id of
- * its target, or by {@link #lane} if the target has several.
+ * stays until it is removed or a queue's {@link Bound} lets it expire. An outbox is named by the id
+ * of its target, or by {@link #lane} if the target has several.
  *
  * <p>Reads are current on the node that {@link #leads}. Writes work on any node, and complete when
  * they are durable. Stages fail with {@link coffer.store.StoreException}.
@@ -68,7 +68,10 @@ public interface Outboxes {
   /** Removes all present entries, without counting them as dropped. */
   CompletionStage<Void> purge(String outbox);
 
-  /** Notes that the first {@code dropped} losses of the outbox have been made up for. */
+  /**
+   * Notes that the first {@code dropped} losses of the outbox have been made up for, or
+   * acknowledged.
+   */
   CompletionStage<Void> settle(String outbox, long dropped);
 
   CompletionStage<Backlog> backlog(String outbox);

@@ -14,7 +14,6 @@ import coffer.store.event.Webhook;
 import coffer.store.event.Webhook.Format;
 import coffer.store.event.Webhook.Proof;
 import java.net.URI;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -38,7 +37,6 @@ record Definition(IamParameters given, AccountDirectory accounts, TargetSecrets 
   private static final int ACCOUNTS_MAX = 100;
   private static final int OWNERS_MAX = 1000;
   private static final int OWNERS_CHARS_MAX = 32 * 1024;
-  private static final long AGE_SECONDS_MAX = Duration.ofDays(365).toSeconds();
   private static final long BYTES_MAX = 1L << 40;
 
   Webhook webhook(Optional<Webhook> was) {
@@ -201,12 +199,12 @@ record Definition(IamParameters given, AccountDirectory accounts, TargetSecrets 
   }
 
   private Bound bound(Optional<? extends OperatorTarget> was) {
-    var old = was.map(OperatorTarget::bound).orElse(Bound.USUAL);
-    var whenFull = old.refusesWrites() ? "refuse" : "drop";
-    return new Bound(
-        number("MaxAgeSeconds", old.seconds(), 1, AGE_SECONDS_MAX),
-        number("MaxBytes", old.bytes(), 1024, BYTES_MAX),
-        given.oneOf("WhenFull", whenFull, List.of("drop", "refuse")).equals("refuse"));
+    if (!given.has("MaxBytes")) {
+      return was.map(old -> old.bound().ofOperatorTarget()).orElse(Bound.NONE);
+    }
+    return given.required("MaxBytes", 32).equals("0")
+        ? Bound.NONE
+        : Bound.ofBytes(number("MaxBytes", 0, 1024, BYTES_MAX));
   }
 
   private long number(String name, long otherwise, long min, long max) {

@@ -2,6 +2,7 @@ package coffer.http.event.targets;
 
 import coffer.iam.operation.Fields;
 import coffer.store.event.Backlog;
+import coffer.store.event.Bound;
 import coffer.store.event.OperatorTarget;
 import coffer.store.event.Outboxes;
 import coffer.store.event.Site;
@@ -26,15 +27,13 @@ record Description(List<Backlog> all, TargetFailures failures) {
   }
 
   Fields of(OperatorTarget target) {
-    var bound = target.bound();
+    long bytes = target.bound().ofOperatorTarget().bytes();
     return ofKind(target)
         .with("Name", target.name())
         .with("Arn", target.arn())
         .with("OwnAuthorities", target.authorities() != null)
         .with("Accounts", target.accounts())
-        .with("MaxAgeSeconds", bound.seconds())
-        .with("MaxBytes", bound.bytes())
-        .with("WhenFull", bound.refusesWrites() ? "refuse" : "drop")
+        .with("MaxBytes", bytes == Bound.UNLIMITED ? 0 : bytes)
         .with("Backlog", backlog(target.id()))
         .with(
             "LastError",

@@ -48,13 +48,15 @@ final class DefinitionTest {
     var first =
         of(URL + "Authentication=token Secret=hidden Format=minio").webhook(Optional.empty());
     assertEquals(List.of(ACCOUNTS.operator()), first.accounts());
-    assertEquals(Bound.USUAL, first.bound());
+    assertEquals(Bound.NONE, first.bound());
     var next =
-        of("Endpoint=https://example.org/v2 WhenFull=refuse Accounts=*")
+        of("Endpoint=https://example.org/v2 MaxBytes=1073741824 Accounts=*")
             .webhook(Optional.of(first));
     assertEquals("hidden", secrets.open(next));
     assertEquals(first.format(), next.format());
-    assertTrue(next.bound().refusesWrites() && next.admits("111111111111"));
+    assertTrue(next.admits("111111111111"));
+    assertEquals(Bound.ofBytes(1 << 30), of("Format=aws").webhook(Optional.of(next)).bound());
+    assertEquals(Bound.NONE, of("MaxBytes=0").webhook(Optional.of(next)).bound());
     assertNull(of("Authentication=none").webhook(Optional.of(next)).sealed());
   }
 
@@ -86,7 +88,7 @@ final class DefinitionTest {
     "Region=eu, no setting Region",
     "Concurrency=0, greater than",
     "MaxBytes=-1, integer from",
-    "WhenFull=wait, 'drop, refuse'"
+    "MaxBytes=1023, integer from"
   })
   void badWebhooksAreRefused(String settings, String why) {
     assertRefused(why, () -> of(URL + settings).webhook(Optional.empty()));

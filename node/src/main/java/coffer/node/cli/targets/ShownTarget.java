@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A target as the API describes it. The components are the members of the command's JSON.
  *
+ * @param maxBytes 0 for no limit
  * @param signingKey only when the command has just generated it
  */
 @JsonInclude(Include.NON_NULL)
@@ -22,9 +23,7 @@ record ShownTarget(
     List<String> accounts,
     @Nullable OfWebhook webhook,
     @Nullable OfSite site,
-    long maxAgeSeconds,
     long maxBytes,
-    String whenFull,
     Waiting backlog,
     @Nullable LastError lastError,
     @Nullable String signingKey) {
@@ -58,9 +57,7 @@ record ShownTarget(
             .toList(),
         site ? null : webhook(target),
         site ? site(target) : null,
-        number(target, "MaxAgeSeconds"),
         number(target, "MaxBytes"),
-        text(target, "WhenFull"),
         new Waiting(
             number(backlog, "Events"),
             number(backlog, "Bytes"),

@@ -1,9 +1,12 @@
 package coffer.node.cli.targets;
 
+import coffer.admin.AdminRoute;
+import coffer.node.admin.DropRoutes;
 import coffer.node.cli.option.SharedOptions;
 import coffer.node.cli.option.StoreOptions;
 import coffer.node.client.RemoteFailure;
 import coffer.node.config.StartException;
+import coffer.node.runtime.Count;
 import coffer.store.text.XmlElement;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -28,6 +31,7 @@ import picocli.CommandLine.Parameters;
       TargetCommand.Show.class,
       TargetCommand.Test.class,
       TargetCommand.Purge.class,
+      TargetCommand.Acknowledge.class,
       TargetCommand.Remove.class
     })
 public final class TargetCommand {
@@ -229,6 +233,21 @@ public final class TargetCommand {
     public void run() {
       long events = events(target.call(store, "PurgeTarget", Map.of()));
       store.confirm(Map.of("discarded", events), target + " is purged (" + events + " discarded)");
+    }
+  }
+
+  @Command(
+      name = "acknowledge",
+      description = "Takes note of all dropped events, so that the status stops reporting them.")
+  static final class Acknowledge implements Runnable {
+    @Mixin private StoreOptions store = new StoreOptions();
+
+    @Override
+    public void run() {
+      try (var client = store.awsFirst().admin()) {
+        var done = client.call(DropRoutes.ACKNOWLEDGE, new AdminRoute.None());
+        store.confirm(done, Count.of(done.events(), "dropped event") + " acknowledged");
+      }
     }
   }
 

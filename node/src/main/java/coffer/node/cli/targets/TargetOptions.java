@@ -100,22 +100,10 @@ final class TargetOptions {
   private @Nullable String owners;
 
   @Option(
-      names = "--max-age",
-      paramLabel = "AGE",
-      description = "how long an event may wait (default: 4d)")
-  private @Nullable String maxAge;
-
-  @Option(
       names = "--max-bytes",
       paramLabel = "SIZE",
-      description = "how large the backlog may grow (default: 1GiB)")
+      description = "the backlog at which writes are refused, or none (default)")
   private @Nullable String maxBytes;
-
-  @Option(
-      names = "--when-full",
-      paramLabel = "NAME",
-      description = "at either limit: drop events (default), or refuse writes")
-  private @Nullable String whenFull;
 
   /** The options that were given, as parameters of the API. */
   Map<String, String> parameters() {
@@ -138,9 +126,11 @@ final class TargetOptions {
     put(all, "BytesPerSecond", rate, TargetOptions::bytesPerSecond);
     put(all, "Encryption", encryption, text -> text);
     put(all, "Owners", owners, text -> text);
-    put(all, "MaxAgeSeconds", maxAge, text -> Quantities.age("--max-age", text).toSeconds());
-    put(all, "MaxBytes", maxBytes, text -> Quantities.bytes("--max-bytes", text));
-    put(all, "WhenFull", whenFull, text -> text);
+    put(
+        all,
+        "MaxBytes",
+        maxBytes,
+        text -> text.equals(NONE) ? 0 : Quantities.bytes("--max-bytes", text));
     return all;
   }
 

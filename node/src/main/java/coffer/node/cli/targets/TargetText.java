@@ -1,7 +1,6 @@
 package coffer.node.cli.targets;
 
 import coffer.node.cluster.status.ActivityText;
-import coffer.node.runtime.clock.DurationText;
 import java.util.List;
 
 /** Targets as {@code coffer target} prints them. Pure. */
@@ -52,7 +51,7 @@ final class TargetText {
       }
     }
     line(text, "accounts", String.join(", ", target.accounts()));
-    line(text, "limits", limits(target));
+    line(text, "limit", limit(target));
     line(text, "backlog", backlog(target.backlog()));
     line(text, "last error", error(target));
     if (target.signingKey() != null) {
@@ -61,14 +60,10 @@ final class TargetText {
     return text.toString();
   }
 
-  private static String limits(ShownTarget target) {
-    var dropping =
-        target.site() == null ? "events are dropped" : "a scan of the bucket replaces the backlog";
-    return "%s or %s, then %s"
-        .formatted(
-            DurationText.text(target.maxAgeSeconds() * 1000),
-            ActivityText.size(target.maxBytes()),
-            target.whenFull().equals("drop") ? dropping : "writes are refused");
+  private static String limit(ShownTarget target) {
+    return target.maxBytes() == 0
+        ? "the room of the index, then writes are refused"
+        : ActivityText.size(target.maxBytes()) + ", then writes are refused";
   }
 
   private static String backlog(ShownTarget.Waiting backlog) {

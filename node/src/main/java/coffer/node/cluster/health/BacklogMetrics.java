@@ -37,7 +37,7 @@ public final class BacklogMetrics {
         () -> byTarget(backlogs.get(), TargetBacklog::oldestSeconds));
     metrics.counter(
         "coffer_events_dropped_total",
-        "Events that were dropped at a target's limit, or because it does not exist.",
+        "Events that expired in a queue, or that no target would take.",
         TARGET,
         () -> byTarget(backlogs.get(), TargetBacklog::dropped));
   }

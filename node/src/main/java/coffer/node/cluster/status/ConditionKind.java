@@ -71,7 +71,8 @@ public enum ConditionKind {
       "Check the clock. If it is correct, run \"coffer authority rotate --force\"."),
   BACKLOG_FULL(
       Severity.ERROR,
-      "Bring the target back, or raise its limit. \"coffer target list\" shows its last error."),
+      "Bring the target back, read the queue, or raise the limit. \"coffer target list\" shows its"
+          + " last error."),
   SETTINGS_CONFLICT(
       Severity.ERROR,
       "Restart these nodes with the region and account that the cluster had before."),
@@ -175,8 +176,8 @@ public enum ConditionKind {
       "Remove the cause. A node renews its certificate by itself once its clock is correct."),
   EVENTS_DROPPED(
       Severity.WARNING,
-      "Bring the target back, raise its limit, or remove the rules that name a deleted one. A site"
-          + " catches up by itself; a webhook has missed these events."),
+      "Remove the rules that name a deleted target, or one that is closed to their account. Then"
+          + " run \"coffer target acknowledge\"."),
   BLOBS_UNKNOWN(
       Severity.UNKNOWN, "Fix the other conditions, if there are any, and wait for the count."),
   OVERLOADED(
@@ -226,7 +227,10 @@ public enum ConditionKind {
       "\"coffer key-dependents KEY\" lists the objects, and the log of a leader names the keys."
           + " Cancel the deletion unless the objects should be lost."),
   EVENTS_DELAYED(Severity.INFO, "\"coffer target list\" shows the target's last error."),
-  MESSAGES_DROPPED(Severity.INFO, "Their owners should read the queues, or remove the rules."),
+  MESSAGES_DROPPED(
+      Severity.INFO,
+      "Their owners should read the queues, or remove the rules. Then run \"coffer target"
+          + " acknowledge\"."),
   NODES_OUTDATED(Severity.INFO, "Upgrade them one at a time.");
 
   private final Severity severity;

@@ -16,8 +16,9 @@ import java.util.stream.Stream;
  *
  * @param target such as {@code webhook/thumbnails} or {@code site/paris}, or {@code queues}
  * @param oldestSeconds the age of the oldest event
- * @param dropped events that were lost; back at 0 after a day without events
- * @param droppedLately whether one was lost within the last hour, and not made up for
+ * @param dropped events that were lost; back at 0 a day after the last event or acknowledgement
+ * @param droppedLately whether one was lost since the operator's last acknowledgement, and not made
+ *     up for
  */
 public record TargetBacklog(
     String target,
@@ -30,7 +31,6 @@ public record TargetBacklog(
   /** The target that stands for all queues. */
   public static final String QUEUES = "queues";
 
-  private static final Duration LATELY = Duration.ofHours(1);
   private static final Duration DELAYED = Duration.ofMinutes(5);
 
   /** Sums up outboxes by target. */
@@ -52,8 +52,7 @@ public record TargetBacklog(
         backlog.bytes(),
         Math.max(0, Duration.between(backlog.oldest().orElse(now), now).toSeconds()),
         backlog.dropped(),
-        backlog.dropped() > backlog.settled()
-            && backlog.lastDrop().filter(now.minus(LATELY)::isBefore).isPresent(),
+        backlog.dropped() > backlog.settled(),
         outbox.refusesWrites(now));
   }
 
@@ -84,7 +83,7 @@ public record TargetBacklog(
                 pushed,
                 TargetBacklog::droppedLately,
                 TargetBacklog::dropped,
-                "Events for %s were dropped within the last hour."),
+                "Events for %s were dropped."),
             about(
                 ConditionKind.EVENTS_DELAYED,
                 pushed,
@@ -96,7 +95,7 @@ public record TargetBacklog(
                 queues,
                 TargetBacklog::droppedLately,
                 TargetBacklog::dropped,
-                "Messages for %s expired, did not fit or had no queue within the last hour."))
+                "Messages for %s expired, or their queue was deleted or refused them."))
         .flatMap(part -> part);
   }
 

@@ -13,7 +13,7 @@ final class Bounds {
    * Listeners see an event as it is applied, so it need not stay long. But if the log entry that
    * adds it could also drop it, they would never see it.
    */
-  private static final Bound OF_LISTENERS = new Bound(3, 64 << 20, false);
+  private static final Bound OF_LISTENERS = new Bound(3, Bound.UNLIMITED, false);
 
   private static final RowCodec<Bounded> CODEC = new RowCodec<>(Bounded.class);
 
@@ -34,10 +34,14 @@ final class Bounds {
       return Optional.of(OF_LISTENERS);
     }
     if (target.equals(Site.KIND + Site.LOCAL)) {
-      return Optional.of(Bound.USUAL);
+      return Optional.of(Bound.NONE);
     }
     return targets
         .find(view, target, parsed, row -> CODEC.decode(row).bound())
-        .map(own -> QueuedBytes.narrowed(view, outbox, own));
+        .map(
+            stored ->
+                QueuedBytes.isOfQueue(outbox)
+                    ? QueuedBytes.narrowed(view, outbox, stored.ofQueue())
+                    : stored.ofOperatorTarget());
   }
 }

@@ -37,6 +37,7 @@ public final class EventDecisions {
   private final TargetRows targets;
   private final Bounds bounds;
   private final QueueAdmission queues;
+  private final WebhookAdmission webhooks;
   private final int range;
   private final boolean targetsAreCurrent;
 
@@ -51,6 +52,7 @@ public final class EventDecisions {
     this.targetsAreCurrent = targetsAreCurrent;
     bounds = new Bounds(targets);
     queues = new QueueAdmission(targets);
+    webhooks = new WebhookAdmission(targets);
   }
 
   /**
@@ -139,10 +141,10 @@ public final class EventDecisions {
     return decision;
   }
 
-  /** An event that its queue refuses is dropped and counted, like one without a target. */
+  /** An event that its target refuses is dropped and counted, like one without a target. */
   private Optional<Bound> bound(IndexView view, String outbox, Event event) {
-    return certain(
-        outbox, queues.refuses(view, outbox, event) ? Optional.empty() : bounds.of(view, outbox));
+    boolean refused = queues.refuses(view, outbox, event) || webhooks.refuses(view, outbox, event);
+    return certain(outbox, refused ? Optional.empty() : bounds.of(view, outbox));
   }
 
   private Optional<Bound> certain(String outbox, Optional<Bound> bound) {

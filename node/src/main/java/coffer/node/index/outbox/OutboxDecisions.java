@@ -8,6 +8,7 @@ import coffer.node.index.row.OutboxRow;
 import coffer.node.index.row.RowChanges;
 import coffer.store.Failure;
 import coffer.store.StoreException;
+import coffer.store.event.Backlog;
 import coffer.store.event.Bound;
 import coffer.store.event.Entry;
 import coffer.store.event.Event;
@@ -32,7 +33,7 @@ final class OutboxDecisions {
   private OutboxDecisions() {}
 
   /**
-   * Adds an event, or counts it as dropped; fails with SlowDown if the bound says so.
+   * Adds an event, or fails with SlowDown at the bound. One without a target counts as dropped.
    *
    * @param range that of the group's sequences
    */
@@ -46,22 +47,28 @@ final class OutboxDecisions {
       int range) {
     var edit = new OutboxEdit(view, changes, outbox, now);
     var row = EventCodec.encode(event);
-    var backlog = edit.backlog();
-    boolean fits = bound.filter(of -> backlog.bytes() + row.length <= of.bytes()).isPresent();
-    if (bound.filter(Bound::refusesWrites).isPresent()
-        && (!fits || backlog.oldest().filter(at -> bound.get().outlived(at, now)).isPresent())) {
-      throw new StoreException(
-          Failure.BUSY,
-          "The backlog of events for %s has reached its limit of %s. Writes resume when it takes them."
-              .formatted(Outboxes.targetOf(outbox), fits ? "age" : "bytes"),
-          Map.of(Bound.FULL_TARGET, Outboxes.targetOf(outbox)));
-    }
-    if (fits) {
+    if (bound.isPresent()) {
+      requireRoom(edit.backlog(), bound.get(), row.length, now);
       edit.add(new Entry(nextSequence(view, changes, now, range), event), row);
     } else {
       edit.countDrop();
     }
     edit.finish();
+  }
+
+  /** An empty outbox takes any event, since no delivery could make more room. */
+  private static void requireRoom(Backlog backlog, Bound bound, int bytes, Instant now) {
+    boolean fits = backlog.entries() == 0 || backlog.bytes() + bytes <= bound.bytes();
+    if (!fits
+        || (bound.refusesWrites()
+            && backlog.oldest().filter(time -> bound.outlived(time, now)).isPresent())) {
+      var target = Outboxes.targetOf(backlog.outbox());
+      throw new StoreException(
+          Failure.BUSY,
+          "The backlog of events for %s has reached its limit of %s. Writes resume when it takes them."
+              .formatted(target, fits ? "age" : "bytes"),
+          Map.of(Bound.FULL_TARGET, target));
+    }
   }
 
   private static long nextSequence(IndexView view, RowChanges changes, Instant now, int range) {
@@ -116,10 +123,12 @@ final class OutboxDecisions {
     if (row.filter(found -> isAbandoned(found, bound, trusted)).isPresent()) {
       return new RowChanges().delete(OutboxRow.key(outbox)).delete(OutboxRow.fence(outbox));
     }
+    // Listeners have no limit of size, so their events must go also while the clock is in doubt.
+    var time = isOfListeners(outbox) ? trusted.or(() -> Optional.of(now)) : trusted;
     return removeFirst(
         view,
         outbox,
-        entry -> expires(entry.event().time(), bound, trusted),
+        entry -> expires(entry.event().time(), bound, time),
         !isOfListeners(outbox),
         now);
   }
@@ -127,6 +136,9 @@ final class OutboxDecisions {
   /** Whether {@link #trim} would change anything. */
   static boolean needsTrim(OutboxRow row, Optional<Bound> bound, Optional<Instant> trusted) {
     return isAbandoned(row, bound, trusted)
+        || (trusted.isEmpty()
+            && isOfListeners(row.backlog().outbox())
+            && row.backlog().entries() > 0)
         || row.backlog().oldest().filter(time -> expires(time, bound, trusted)).isPresent();
   }
 
@@ -140,11 +152,12 @@ final class OutboxDecisions {
         .orElse(true);
   }
 
+  /** Losses stay until they are settled, but not those of deleted queues: anybody can make many. */
   private static boolean isAbandoned(
       OutboxRow row, Optional<Bound> bound, Optional<Instant> trusted) {
     var backlog = row.backlog();
     return backlog.entries() == 0
-        && (bound.isEmpty()
+        && ((bound.isEmpty() && QueuedBytes.isOfQueue(backlog.outbox()))
             || backlog.settled() == backlog.dropped()
             || isOfListeners(backlog.outbox()))
         && trusted.filter(row.changed().plus(IDLE)::isBefore).isPresent();

@@ -43,8 +43,12 @@ final class QueuedBytes {
     }
   }
 
+  static boolean isOfQueue(String outbox) {
+    return outbox.startsWith(QUEUES);
+  }
+
   private static Optional<byte[]> key(String outbox) {
-    return outbox.startsWith(QUEUES)
+    return isOfQueue(outbox)
         ? Optional.of(OutboxRow.queuedBytes(Queue.accountIn(outbox)))
         : Optional.empty();
   }

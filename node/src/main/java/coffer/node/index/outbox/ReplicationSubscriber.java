@@ -21,7 +21,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * Queues a change for each replication rule that applies, and marks its version as pending in the
- * same decision. The mark stays if the outbox is full, so that a scan finds what was dropped.
+ * same decision. The mark stays if the site does not exist, so that a scan finds the version later.
  */
 record ReplicationSubscriber(ReplicationConfiguration configuration) implements Subscriber {
   @Override

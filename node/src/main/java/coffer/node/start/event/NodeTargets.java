@@ -5,6 +5,7 @@ import coffer.http.event.targets.TargetOperations;
 import coffer.http.event.webhook.WebhookAccess;
 import coffer.http.event.webhook.Webhooks;
 import coffer.kms.rootkey.RootKey;
+import coffer.node.admin.DropRoutes;
 import coffer.node.index.FeatureCheck;
 import coffer.node.index.IndexNode;
 import coffer.node.replication.SiteTrial;
@@ -49,6 +50,7 @@ public final class NodeTargets {
       periodic.every(tasks, "review of webhooks", webhooks::review);
     }
     stopWith.accept("review of webhooks", tasks);
+    new DropRoutes(outboxes, new Targets<>(ring, Site.class)).addTo(services.admin());
     var iam = services.iam();
     iam.manageTargetsWith(
         new TargetOperations(

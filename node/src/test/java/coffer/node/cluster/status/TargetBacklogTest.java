@@ -53,10 +53,10 @@ final class TargetBacklogTest {
   }
 
   @Test
-  void dropsShowForAnHourUnlessTheyAreMadeUpFor() {
-    assertEquals(List.of("EVENTS_DROPPED 3"), conditions(dropped("webhook/a", 3599, 0)));
+  void dropsShowUntilTheyAreSettled() {
+    assertEquals(List.of("EVENTS_DROPPED 3"), conditions(dropped("webhook/a", 9_000_000, 0)));
     assertEquals(List.of("MESSAGES_DROPPED 3"), conditions(dropped("queue/0/a", 1, 0)));
-    assertEquals(List.of(), conditions(dropped("webhook/a", 3600, 0), dropped("site/b#c", 1, 3)));
+    assertEquals(List.of(), conditions(dropped("webhook/a", 1, 3), dropped("site/b#c", 1, 3)));
   }
 
   @Test
@@ -65,6 +65,7 @@ final class TargetBacklogTest {
     assertEquals(full, conditions(waiting("webhook/a", 60, new Bound(60, 1 << 20, true))));
     assertEquals(full, conditions(waiting("webhook/a", 1, new Bound(60, 700, true))));
     assertEquals(List.of(), conditions(waiting("webhook/a", 1, new Bound(60, 1 << 20, true))));
-    assertEquals(List.of(), conditions(waiting("webhook/a", 1, new Bound(60, 700, false))));
+    assertEquals(full, conditions(waiting("queue/0/a", 1, new Bound(60, 700, false))));
+    assertEquals(List.of(), conditions(waiting("queue/0/a", 60, new Bound(60, 1 << 20, false))));
   }
 }

@@ -40,9 +40,13 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class EventDecisionsTest {
   private static final String HOOK = "webhook/hook";
+  private static final String QUEUE = "queue/1/a";
   private static final Bucket PLAIN = Samples.bucket("general", 1);
   private static final String LISTENING = Outboxes.listening(PLAIN.id());
   private static final Origin COPY = new Origin("CopyObject", "AIDA1", "192.0.2.1", "R1");
@@ -233,27 +237,86 @@ final class EventDecisionsTest {
     }
   }
 
-  @Test
-  void fullOutboxDropsAndCounts() {
-    target(new Bound(60, 2L * EVENT_BYTES, false));
-    add();
-    add();
-    add();
-    assertEquals(List.of(2L, 1L), List.of(backlog().entries(), backlog().dropped()));
-    assertEquals(Optional.of(now), backlog().lastDrop());
+  @ParameterizedTest
+  @CsvSource({
+    "webhook/a, true",
+    "site/a, true",
+    "queue/1/a, true",
+    "webhook/a, false",
+    "site/a, false",
+    "queue/1/a, false"
+  })
+  void fullOutboxRefusesWritesAndDropsNothing(String id, boolean storedAsRefusing) {
+    target(id, new Bound(60, 2L * EVENT_BYTES, storedAsRefusing));
+    add(id);
+    add(id);
+    assertRefused(Failure.BUSY, () -> add(id));
+    assertEquals(List.of(2L, 0L), waitingAndDropped(id));
+    call(new IndexCall.RemoveEvents(id, List.of(entries(id).getFirst().sequence())));
+    add(id);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"webhook/a", "site/a", "site/(local)"})
+  void targetWithTheDefaultsOfAnEarlierReleaseHasNoLimits(String id) {
+    target(id, Bound.USUAL);
+    assertEquals(Optional.of(Bound.NONE), new Bounds(new TargetRows.Own()).of(view, id));
+    add(id);
+    now = now.plus(Duration.ofDays(1000));
+    call(new IndexCall.TrimOutbox(id));
+    add(id);
+    assertEquals(List.of(2L, 0L), waitingAndDropped(id));
   }
 
   @Test
-  void fullOutboxRefusesWritesIfItsTargetSaysSo() {
-    target(new Bound(60, 2L * EVENT_BYTES, true));
-    add();
-    add();
-    assertRefused(Failure.BUSY, this::add);
-    call(new IndexCall.RemoveEvents(HOOK, List.of(entries(HOOK).getFirst().sequence())));
+  void queueThatKeepsOldEventsRefusesWrites() {
+    target(QUEUE, new Bound(60, 1 << 20, true));
+    add(QUEUE);
     now = now.plusSeconds(60);
-    assertRefused(Failure.BUSY, this::add);
-    assertFalse(trim());
-    assertEquals(List.of(1L, 0L), List.of(backlog().entries(), backlog().dropped()));
+    assertRefused(Failure.BUSY, () -> add(QUEUE));
+    call(new IndexCall.TrimOutbox(QUEUE));
+    assertEquals(List.of(1L, 0L), waitingAndDropped(QUEUE));
+  }
+
+  @Test
+  void eventsOfListenersGoAlsoWhileTheClockIsInDoubt() {
+    call(put(listenedTo(PLAIN), "key"));
+    trusted = Optional::empty;
+    now = now.plusSeconds(3);
+    var row = OutboxReads.row(view, LISTENING).orElseThrow();
+    var bound = new Bounds(new TargetRows.Own()).of(view, LISTENING);
+    assertTrue(OutboxDecisions.needsTrim(row, bound, Optional.empty()));
+    call(new IndexCall.TrimOutbox(LISTENING));
+    assertEquals(List.of(), entries(LISTENING));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"*, 1, 0", "999999999999, 0, 1"})
+  void eventOfAnAccountThatItsWebhookLacksCountsAsDropped(
+      String account, long waiting, long dropped) {
+    record Row(Bound bound, List<String> accounts) {}
+    var row = new RowCodec<>(Row.class).encode(new Row(Bound.NONE, List.of(account)));
+    call(
+        new IndexCall.WriteKeyRing(
+            List.of(new IndexCall.RingWrite(Target.ROWS + HOOK, 0, Optional.of(row)))));
+    var rules =
+        "<NotificationConfiguration><QueueConfiguration><Id>a</Id><Queue>arn:coffer:webhook:::hook"
+            + "</Queue><Event>s3:ObjectCreated:*</Event></QueueConfiguration>"
+            + "</NotificationConfiguration>";
+    call(
+        new IndexCall.CreateBucket(
+            PLAIN.withDocument(EventDocuments.NOTIFICATION, Optional.of(rules))));
+    call(put(PLAIN, "k"));
+    assertEquals(List.of(waiting, dropped), waitingAndDropped(HOOK));
+  }
+
+  private void add(String outbox) {
+    call(new IndexCall.AddEvent(outbox, EventCodec.encode(event(now))));
+  }
+
+  private List<Long> waitingAndDropped(String outbox) {
+    var backlog = OutboxReads.row(view, outbox).orElseThrow().backlog();
+    return List.of(backlog.entries(), backlog.dropped());
   }
 
   @Test
@@ -268,7 +331,7 @@ final class EventDecisionsTest {
             queues.stream()
                 .map(id -> new Bounds(new TargetRows.Own()).of(view, id).orElseThrow().bytes())
                 .toList();
-    long usual = Bound.USUAL.bytes();
+    long usual = Bound.UNLIMITED;
 
     call(new IndexCall.AddEvent("queue/1/a", EventCodec.encode(event(now))));
     assertEquals(List.of(usual, usual, usual), room.get());
@@ -279,32 +342,32 @@ final class EventDecisionsTest {
   }
 
   @Test
-  void eventsExpireOnlyByTheTrustedTime() {
-    target(new Bound(60, 1 << 20, false));
-    add();
+  void eventsOfAQueueExpireOnlyByTheTrustedTime() {
+    target(QUEUE, new Bound(60, 1 << 20, false));
+    add(QUEUE);
     now = now.plusSeconds(30);
-    add();
+    add(QUEUE);
     now = now.plusSeconds(30);
     trusted = Optional::empty;
-    assertFalse(trim());
+    call(new IndexCall.TrimOutbox(QUEUE));
+    assertEquals(List.of(2L, 0L), waitingAndDropped(QUEUE));
     trusted = () -> Optional.of(now);
-    assertTrue(trim());
-    assertEquals(List.of(1L, 1L), List.of(backlog().entries(), backlog().dropped()));
+    call(new IndexCall.TrimOutbox(QUEUE));
+    assertEquals(List.of(1L, 1L), waitingAndDropped(QUEUE));
   }
 
   @Test
-  void eventsWithoutATargetAreCountedForADay() {
-    add();
-    assertEquals(List.of(0L, 1L), List.of(backlog().entries(), backlog().dropped()));
-    assertFalse(trim());
+  void eventsOfADeletedQueueAreCountedForADay() {
+    add(QUEUE);
+    call(new IndexCall.TrimOutbox(QUEUE));
+    assertEquals(List.of(0L, 1L), waitingAndDropped(QUEUE));
     now = now.plus(Duration.ofHours(25));
-    assertTrue(trim());
+    call(new IndexCall.TrimOutbox(QUEUE));
     assertEquals(0, view.count(RowKeys.OUTBOX));
   }
 
   @Test
   void dropsAreRememberedUntilTheyAreSettled() {
-    target(new Bound(60, 1, false));
     add();
     now = now.plus(Duration.ofDays(30));
     assertFalse(trim());
