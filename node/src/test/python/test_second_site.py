@@ -138,6 +138,8 @@ class SecondSiteTest(unittest.TestCase):
         self.follow("coffer restore --from backup --data restored --root-key new/root-key")
         with self.first_site("restored"):
             self.follow('COFFER_TARGET_SECRET=$SECOND_SECRET coffer target update site other --access-key "$SECOND_KEY"')
+            self.assertIn("STORE_PAUSED", self.follow("coffer status --json || true"))
+            self.follow("coffer resume")
             self.assertIn("restored from a backup", self.follow(WATCH, status=1))
             self.assertNotIn("Contents", second.list_objects_v2(Bucket=BUCKET, Prefix="pending"))
             self.assertNotIn("restored", self.follow("coffer replication resync photos --wait"))

@@ -53,6 +53,8 @@ final class BackupIT {
             key));
     try (var server = StartedServer.embeddedIn(restored)) {
       StoredData.assertHeldBy(server);
+      var resumed = Coffer.run("resume", "--data", restored.toString());
+      assertTrue(resumed.contains("lifecycle rules resume"), resumed);
       assertFitsABucket(server);
       assertMissesLostBlob(server);
     }

@@ -95,6 +95,23 @@ final class LifecycleIT {
     assertEquals(expected, last);
   }
 
+  @Test
+  void copiedStoreExpiresNothingUntilItIsResumed() throws Exception {
+    var bucket = bucket("general-copied");
+    LifecycleRules.put(s3, bucket, LifecycleRules.expire("logs/", 1));
+    Files.writeString(server.data().resolve("location"), "");
+    server.restart();
+    try {
+      put(bucket, "logs/old", 100);
+      // Two of these days, and the rounding to the next one.
+      Thread.sleep(Duration.ofSeconds(6));
+      assertEquals(Set.of("logs/old"), keys(bucket));
+    } finally {
+      Coffer.run("resume", "--data", server.data().toString());
+    }
+    eventually(Set.of(), () -> keys(bucket));
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"expiring", "general-expiring"})
   void onlyExpiredObjectsAreDeleted(String name) throws Exception {

@@ -3,6 +3,7 @@ package coffer.clients;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -37,7 +38,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.QueueConfiguration;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
-/** A webhook from {@code coffer target add} through an outage to a restored backup. */
+/** A webhook from {@code coffer target add} through an outage to a restored backup and its copy. */
 @Tag("slow")
 final class WebhooksIT {
   private static final String TOKEN = "token-of-the-test";
@@ -78,6 +79,7 @@ final class WebhooksIT {
   @Test
   void eventsOutlastAnOutageAndTheTokenARestore(@TempDir Path folder) throws Exception {
     var restored = folder.resolve("restored").toString();
+    var copy = folder.resolve("copy");
     try (var server = StartedServer.start();
         var s3 = s3(server, operator(server))) {
       var url = "https://127.0.0.1:" + endpoint.getAddress().getPort() + PATH;
@@ -112,10 +114,40 @@ final class WebhooksIT {
     }
     try (var server = StartedServer.embeddedIn(Path.of(restored));
         var s3 = s3(server, operator(server))) {
-      put(s3, "later");
-      assertEquals("ObjectCreated:Put later", nextChange());
-      assertTrue(taken.isEmpty(), "old events were sent again");
+      waitsUntilResumed(server, s3, "later");
+      server.restart();
+      put(s3, "restarted");
+      assertEquals("ObjectCreated:Put restarted", nextChange());
+      server.stop();
+      assertEquals(0, new ProcessBuilder("cp", "-a", restored, copy.toString()).start().waitFor());
     }
+    try (var server = StartedServer.embeddedIn(copy);
+        var s3 = s3(server, operator(server))) {
+      waitsUntilResumed(server, s3, "copied");
+      dropIsReportedUntilAcknowledged(server, s3);
+    }
+  }
+
+  private void waitsUntilResumed(StartedServer server, S3Client s3, String key) throws Exception {
+    put(s3, key);
+    server.restart();
+    assertNull(taken.poll(2, TimeUnit.SECONDS), "a paused store has sent an event");
+    var status = Coffer.run("status", "--data", server.data().toString());
+    assertTrue(status.contains("coffer resume"), status);
+    var resumed = Coffer.run("resume", "--data", server.data().toString());
+    assertTrue(resumed.endsWith("rules resume\nexit 0"), resumed);
+    assertEquals("ObjectCreated:Put " + key, nextChange());
+    assertTrue(taken.isEmpty(), "old events were sent again");
+  }
+
+  private static void dropIsReportedUntilAcknowledged(StartedServer server, S3Client s3)
+      throws Exception {
+    assertPrints("exit 0", operator(server), "target remove webhook in --force");
+    put(s3, "lost");
+    var health = new HealthPages(server.endpoint());
+    health.await(status -> HealthPages.conditions(status).containsKey("EVENTS_DROPPED"));
+    assertPrints("acknowledged\nexit 0", operator(server), "target acknowledge");
+    health.await(status -> !HealthPages.conditions(status).containsKey("EVENTS_DROPPED"));
   }
 
   private static void tenantIsKeptOut(StartedServer server) throws Exception {

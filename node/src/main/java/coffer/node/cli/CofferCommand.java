@@ -129,6 +129,7 @@ public final class CofferCommand {
       case "root-key" -> Optional.of(new RootKeyCommand());
       case "backup" -> Optional.of(new BackupCommand());
       case "import" -> Optional.of(new ImportCommand());
+      case "resume" -> Optional.of(new ResumeCommand());
       case "restore" -> Optional.of(new RestoreCommand());
       case "cluster" -> Optional.of(new ClusterCommand());
       case "lab" -> Optional.of(new LabCommand());

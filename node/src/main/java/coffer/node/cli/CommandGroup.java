@@ -11,7 +11,7 @@ record CommandGroup(String heading, List<String> commands) {
           of(
               "Change drives and nodes",
               "drive layout index ok-to-stop maintenance decommission pace"),
-          of("Back up and recover", "backup restore recover history quarantine clock"),
+          of("Back up and recover", "backup restore resume recover history quarantine clock"),
           of("Manage tenants and sign-on", "account quota job session login"),
           of(
               "Replace keys and credentials",

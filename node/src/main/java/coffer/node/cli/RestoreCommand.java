@@ -138,6 +138,9 @@ final class RestoreCommand implements Runnable {
                   Count.of(restored.buckets(), "bucket"),
                   Count.of(restored.objects(), "object"),
                   Count.of(restored.blobs(), "blob")));
+      tell(
+          "any webhooks, replication and lifecycle rules are paused: run \"coffer resume\" if this"
+              + " store takes the place of its original");
       tellRedundancy(restored.incomplete());
       requireComplete(restored.leftOut(), restored.refused());
     } catch (IOException failed) {

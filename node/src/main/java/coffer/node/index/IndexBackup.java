@@ -34,7 +34,8 @@ public final class IndexBackup {
   public static final String RESTORE_MARK = RestoreDecision.MARK;
 
   /** The rows of the key ring that are written without any client. */
-  private static final Set<String> WRITTEN_WHEN_IDLE = Set.of(KeyUseTable.START, LastBackup.ROW);
+  private static final Set<String> WRITTEN_WHEN_IDLE =
+      Set.of(KeyUseTable.START, StorePause.ROW, LastBackup.ROW);
 
   private final Map<String, IndexRows> rows;
   private final IndexCalls calls;

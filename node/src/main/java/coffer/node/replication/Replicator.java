@@ -83,6 +83,7 @@ public final class Replicator implements AutoCloseable {
   private record Budget(long bytesPerSecond, SiteBudget shared) {}
 
   private final Parts parts;
+  private final BooleanSupplier paused;
   private final Map<String, Lane> lanes = new ConcurrentHashMap<>();
   private final Map<String, Budget> budgets = new HashMap<>();
   private final Outboxes.Registration registration;
@@ -91,7 +92,11 @@ public final class Replicator implements AutoCloseable {
   private long cleanedAt = System.nanoTime();
   private boolean hasClaimed;
 
-  public Replicator(Parts parts, Workers workers) {
+  /**
+   * @param paused whether nothing may be sent; never blocks
+   */
+  public Replicator(Parts parts, BooleanSupplier paused, Workers workers) {
+    this.paused = paused;
     this.parts = parts;
     worker = workers.add("replication", this::run).retrying(INTERVAL).quietly();
     registration = parts.outboxes().onAdded(this::entriesAdded);
@@ -142,6 +147,12 @@ public final class Replicator implements AutoCloseable {
         .forEach(of -> due.add(of.outbox()));
     if (searches) {
       parts.stranded().names().stream().flatMap(this::dueToSearch).forEach(due::add);
+    }
+    if (paused.getAsBoolean()) {
+      lanes.values().forEach(Lane::stop);
+      due.forEach(
+          outbox -> parts.outages().accept(outbox, "the store is paused: see coffer resume"));
+      return;
     }
     for (var outbox : due) {
       try {

@@ -19,6 +19,7 @@ import coffer.metrics.Metrics;
 import coffer.node.admin.CredentialRoutes;
 import coffer.node.admin.EndpointRoutes;
 import coffer.node.admin.JobRoutes;
+import coffer.node.admin.PauseRoutes;
 import coffer.node.admin.StatusRoutes;
 import coffer.node.admin.WorkerRoutes;
 import coffer.node.bucket.ShardedBucketKeys;
@@ -145,10 +146,11 @@ final class ClientServices {
     if (!readOnly) {
       startEraser(folder, mirrors);
     }
-    var events = new NodeEvents(base, stopWith);
+    var events = new NodeEvents(base, folder.path(), stopWith);
     var load = HttpServer.loadControl(base.system());
     var health = health(folder, quarantine, mirrors);
     health.watchBacklogs(events::backlogs);
+    health.watchPause(events.pause()::isInForce);
     health.watchTrust(() -> NodeAuthority.health(base, machineClock));
     health.watchOverload(
         () ->
@@ -182,6 +184,7 @@ final class ClientServices {
     var rekey = new NodeRekey(settings, base, keys, rootKey, authority, quarantine);
     StatusRoutes.addTo(admin, health::status);
     WorkerRoutes.addTo(admin, base.workers());
+    PauseRoutes.addTo(admin, events.pause());
     var trace = NodeTrace.addTo(admin, base, folder.nodeId());
     StorageRoutes.addTo(admin, settings, base, health, quarantine);
     if (!settings.s3() && base.others().isEmpty()) {
@@ -295,7 +298,13 @@ final class ClientServices {
     }
     var housekeeping = base.workers().group();
     var collectGarbage =
-        startHousekeeping(housekeeping, keys.accounts()::ids, quarantine, streams.holds(), metrics);
+        startHousekeeping(
+            housekeeping,
+            keys.accounts()::ids,
+            events.pause()::isInForce,
+            quarantine,
+            streams.holds(),
+            metrics);
     rekey.serve(
         Optional.of(
             new NodeSteps.ObjectServices(
@@ -421,6 +430,7 @@ final class ClientServices {
   private Runnable startHousekeeping(
       Workers housekeeping,
       Supplier<Set<String>> accounts,
+      BooleanSupplier paused,
       Quarantine quarantine,
       ReadHolds reads,
       Metrics metrics) {
@@ -441,6 +451,7 @@ final class ClientServices {
             base.disk(),
             accounts,
             bucket -> index.leads(BucketHome.group(bucket)) && access.permits(bucket),
+            paused,
             held,
             new GarbageCheck(
                 NodeHolds.start(reads, base, housekeeping, metrics),

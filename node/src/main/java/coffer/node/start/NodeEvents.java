@@ -4,9 +4,11 @@ import coffer.node.cluster.status.TargetBacklog;
 import coffer.node.index.outbox.StoreOutboxes;
 import coffer.node.start.event.EventTasks;
 import coffer.node.start.event.ListenerFeed;
+import coffer.node.start.event.NodePause;
 import coffer.node.start.event.NodeQueues;
 import coffer.store.event.Outboxes;
 import coffer.store.event.TargetFailures;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BiConsumer;
 
@@ -18,12 +20,13 @@ final class NodeEvents {
   private final NodeQueues queues;
   private final EventTasks periodic;
   private final ListenerFeed feed;
+  private final NodePause pause;
   private volatile List<TargetBacklog> backlogs = List.of();
 
   /**
    * @param stopWith registers started services, to be stopped in reverse order
    */
-  NodeEvents(NodeComponents base, BiConsumer<String, AutoCloseable> stopWith) {
+  NodeEvents(NodeComponents base, Path folder, BiConsumer<String, AutoCloseable> stopWith) {
     outboxes = base.index().events().outboxes(base.index().index());
     stopWith.accept("outboxes", outboxes);
     var time = base.time();
@@ -34,7 +37,9 @@ final class NodeEvents {
     queues = new NodeQueues(base.index(), outboxes, peers, time.dates());
     var tasks = base.workers().group();
     failures = new TargetFailures(base.index().keyRing(), time.dates());
-    periodic = new EventTasks(base.index(), outboxes);
+    pause = new NodePause(base.index(), folder, peers);
+    pause.start(tasks);
+    periodic = new EventTasks(base.index(), outboxes, pause::isInForce);
     periodic.every(
         tasks,
         "failures of targets",
@@ -44,7 +49,10 @@ final class NodeEvents {
           }
         });
     tasks.every(NodeQueues.SWEEP_INTERVAL, "memory of queues", queues::sweep);
-    periodic.every(tasks, "bounds of outboxes", () -> outboxes.trim(time.agreed()));
+    periodic.every(
+        tasks,
+        "bounds of outboxes",
+        () -> outboxes.trim(time.agreed().filter(_ -> !pause.isInForce())));
     periodic.every(
         tasks,
         "backlogs of events",
@@ -58,6 +66,10 @@ final class NodeEvents {
 
   Outboxes outboxes() {
     return outboxes;
+  }
+
+  NodePause pause() {
+    return pause;
   }
 
   ListenerFeed feed() {

@@ -11,10 +11,11 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 
 /**
  * The worker of one webhook, so that a slow one delays no other. It runs a {@link Delivery}
- * whenever this node leads, and ends with its webhook.
+ * whenever this node leads and the store is not paused, and ends with its webhook.
  */
 final class Courier {
   /** How soon it notices an election, a change of its webhook, and entries from a snapshot. */
@@ -29,6 +30,7 @@ final class Courier {
   private final String id;
   private final Targets<Webhook> webhooks;
   private final Outboxes outboxes;
+  private final BooleanSupplier paused;
   private final WebhookClient client;
   private final DeliveryCounts counts;
   private final Worker worker;
@@ -42,12 +44,14 @@ final class Courier {
       String id,
       Targets<Webhook> webhooks,
       Outboxes outboxes,
+      BooleanSupplier paused,
       WebhookClient client,
       DeliveryCounts counts,
       Workers workers) {
     this.id = id;
     this.webhooks = webhooks;
     this.outboxes = outboxes;
+    this.paused = paused;
     this.client = client;
     this.counts = counts;
     worker =
@@ -85,7 +89,7 @@ final class Courier {
       leading = Optional.empty();
       client.close();
       return Worker.DONE;
-    } else if (!outboxes.leads()) {
+    } else if (!outboxes.leads() || paused.getAsBoolean()) {
       resign();
       return LOOK;
     }

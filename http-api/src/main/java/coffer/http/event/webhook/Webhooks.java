@@ -19,12 +19,14 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.ToLongFunction;
 
 /** A node's deliveries to all webhooks. Thread-safe. */
 public final class Webhooks implements AutoCloseable {
   private final Targets<Webhook> targets;
   private final Outboxes outboxes;
+  private final BooleanSupplier paused;
   private final TargetSecrets secrets;
   private final TargetFailures failures;
   private final InstantSource clock;
@@ -33,9 +35,13 @@ public final class Webhooks implements AutoCloseable {
   private final Workers workers;
   private volatile boolean closed;
 
+  /**
+   * @param paused whether events must wait; never blocks
+   */
   public Webhooks(
       Targets<Webhook> targets,
       Outboxes outboxes,
+      BooleanSupplier paused,
       TargetSecrets secrets,
       TargetFailures failures,
       InstantSource clock,
@@ -43,6 +49,7 @@ public final class Webhooks implements AutoCloseable {
     this.workers = workers;
     this.targets = targets;
     this.outboxes = outboxes;
+    this.paused = paused;
     this.secrets = secrets;
     this.failures = failures;
     this.clock = clock;
@@ -67,7 +74,8 @@ public final class Webhooks implements AutoCloseable {
 
   private Courier start(String id) {
     var counts = new DeliveryCounts(reason -> failures.failed(id, reason));
-    return new Courier(id, targets, outboxes, new WebhookClient(secrets, clock), counts, workers);
+    return new Courier(
+        id, targets, outboxes, paused, new WebhookClient(secrets, clock), counts, workers);
   }
 
   /** Posts a test event from this node, past the outbox; see {@link PostException}. */

@@ -6,6 +6,7 @@ import coffer.node.backup.format.Manifest;
 import coffer.node.backup.service.NodeCall.Description;
 import coffer.node.index.ObjectRestore;
 import coffer.node.index.SavedIndex;
+import coffer.node.index.StorePause;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.level.FeatureLevel;
@@ -177,7 +178,11 @@ final class BackupCalls {
         }
         yield changed(mark.write(progress));
       }
-      case NodeCall.EndRestore() -> changed(mark.remove());
+      case NodeCall.EndRestore() -> {
+        awaitIndex();
+        new StorePause(node.index().keyRing(), node.index().index()).begin("restore");
+        yield changed(mark.remove());
+      }
       case NodeCall.Freeze(var job, var group) -> passOn(received, forwarded, job, group);
       case NodeCall.ListBlobs list -> passOn(received, forwarded, list.job(), list.group());
       case NodeCall.ReadFile read -> passOn(received, forwarded, read.job(), read.group());

@@ -43,6 +43,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -66,6 +67,7 @@ public final class NodeHealth implements AutoCloseable {
   private final StoreCheck check;
   private final ClusterPace pace;
   private volatile Supplier<List<TargetBacklog>> backlogs = List::of;
+  private volatile BooleanSupplier paused = () -> false;
   private volatile Supplier<Optional<PendingDeletions.Dependents>> keyDependents = Optional::empty;
   private volatile Supplier<Optional<TrustHealth>> trust = Optional::empty;
   private volatile Optional<Judgement> lastJudgement = Optional.empty();
@@ -172,6 +174,11 @@ public final class NodeHealth implements AutoCloseable {
     backlogs = source;
   }
 
+  /** Adds the pause of a restored or copied store; the source must not block. */
+  public void watchPause(BooleanSupplier source) {
+    paused = source;
+  }
+
   /** Adds the certificate authority and failed handshakes; the source must not block. */
   public void watchTrust(Supplier<Optional<TrustHealth>> source) {
     trust = source;
@@ -219,6 +226,7 @@ public final class NodeHealth implements AutoCloseable {
     if (parts.index().isReadOnly()) {
       status = status.asReadOnly();
     }
+    status = paused.getAsBoolean() ? status.asPaused() : status;
     var trustHealth = trust.get();
     if (trustHealth.isPresent()) {
       status = status.with(trustHealth.get(), reports.members());

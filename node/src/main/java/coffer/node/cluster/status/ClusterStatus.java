@@ -225,6 +225,13 @@ public record ClusterStatus(
         : condition;
   }
 
+  /** This status for a store that waits for {@code coffer resume}. */
+  public ClusterStatus asPaused() {
+    var summary =
+        "The store was restored or copied, so its webhooks, replication and lifecycle rules wait.";
+    return with(ConditionKind.STORE_PAUSED.of(1, summary), layout, backlogs);
+  }
+
   /** This status with the backlogs of events, and the conditions that follow from them. */
   public ClusterStatus with(List<TargetBacklog> known) {
     return with(TargetBacklog.conditions(known), layout, known);

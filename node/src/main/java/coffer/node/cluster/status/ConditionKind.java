@@ -174,6 +174,9 @@ public enum ConditionKind {
   HANDSHAKES_FAILING(
       Severity.WARNING,
       "Remove the cause. A node renews its certificate by itself once its clock is correct."),
+  STORE_PAUSED(
+      Severity.WARNING,
+      "Run \"coffer resume\" if this store takes the place of its original. Leave a drill paused."),
   EVENTS_DROPPED(
       Severity.WARNING,
       "Remove the rules that name a deleted target, or one that is closed to their account. Then"

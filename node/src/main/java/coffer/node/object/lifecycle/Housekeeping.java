@@ -35,6 +35,7 @@ public final class Housekeeping {
    * Adds the workers.
    *
    * @param ours the buckets whose rules this node carries out now
+   * @param paused whether no rule may be carried out
    * @param held whether garbage must stay, for a backup or restore
    * @param ring keeps the positions of lifecycle rules; without it a restart begins them anew
    * @return collects garbage without the usual grace period
@@ -47,6 +48,7 @@ public final class Housekeeping {
       LocalBlobs local,
       Supplier<Set<String>> accounts,
       Predicate<Bucket> ours,
+      BooleanSupplier paused,
       BooleanSupplier held,
       BlobsInUse inUse,
       boolean standalone,
@@ -84,7 +86,7 @@ public final class Housekeeping {
             new AccountBuckets(index, accounts),
             ours,
             settings,
-            time::agreed,
+            () -> time.agreed().filter(_ -> !paused.getAsBoolean()),
             System::nanoTime,
             new Bookmarks<>(ring, "lifecycle", Position.class),
             new LifecycleProgress(metrics));

@@ -5,9 +5,14 @@ import coffer.node.index.outbox.StoreOutboxes;
 import coffer.store.event.Target;
 import coffer.worker.Workers;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 
-/** The periodic tasks about events. They rest while the store has no target and no outbox. */
-public record EventTasks(IndexNode index, StoreOutboxes outboxes) {
+/**
+ * The periodic tasks about events. They rest while the store has no target and no outbox.
+ *
+ * @param paused whether no event may be sent; never blocks
+ */
+public record EventTasks(IndexNode index, StoreOutboxes outboxes, BooleanSupplier paused) {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
   /** In case a notification is missed. */

@@ -104,7 +104,7 @@ public final class NodeReplication {
             this::isOwnNode,
             replications.failures()::failed,
             streams);
-    stopWith.accept("replication", new Replicator(parts, workers));
+    stopWith.accept("replication", new Replicator(parts, periodic.paused(), workers));
     var tasks = workers.group();
     periodic.every(tasks, "lag of replication", () -> measure(periodic.outboxes()));
     stopWith.accept("lag of replication", tasks);

@@ -41,7 +41,9 @@ public final class NodeTargets {
     var ring = index.keyRing();
     var secrets = new TargetSecrets(rootKey);
     var stored = new Targets<>(ring, Webhook.class);
-    var webhooks = new Webhooks(stored, outboxes, secrets, failures, services.clock(), workers);
+    var webhooks =
+        new Webhooks(
+            stored, outboxes, periodic.paused(), secrets, failures, services.clock(), workers);
     stopWith.accept("webhooks", webhooks);
     webhooks.register(services.metrics());
     var tasks = workers.group();
