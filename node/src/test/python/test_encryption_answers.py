@@ -359,9 +359,15 @@ class CustomerKeys(Answers):
                 call(**request)
             return refusal.exception.response["Error"]
 
+        def listed(number):
+            """boto3 does not encode the key for this operation."""
+            key = customer(number)["SSECustomerKey"]
+            encoded, digest = (base64.b64encode(raw).decode() for raw in (key, hashlib.md5(key).digest()))
+            return S3.list_parts(**upload, SSECustomerAlgorithm="AES256", SSECustomerKey=encoded, SSECustomerKeyMD5=digest)
+
         self.assertEqual("InvalidRequest", answer(S3.list_parts, upload)["Code"])
-        self.refused(OTHER_KEY, S3.list_parts, **upload, **customer(1))
-        self.assertEqual(sent["ChecksumSHA256"], S3.list_parts(**upload, **customer(2))["Parts"][0]["ChecksumSHA256"])
+        self.refused(OTHER_KEY, listed, 1)
+        self.assertEqual(sent["ChecksumSHA256"], listed(2)["Parts"][0]["ChecksumSHA256"])
         complete = S3.complete_multipart_upload
         self.assertEqual(answer(complete, wrong), answer(complete, right))
         self.assertIn("ChecksumSHA256", complete(**right, **customer(2)))
