@@ -163,7 +163,8 @@ final class EndedSessionsIT {
     var listed = coffer("session", "list");
     var line = session.accessKeyId() + " +ReadOnly +AES256 +20\\S+Z +" + IAM + "root";
     assertTrue(listed.lines().anyMatch(one -> one.matches(line)), listed);
-    assertTrue(listed.contains(spared.accessKeyId()) && listed.endsWith("exit 0"), listed);
+    assertTrue(listed.contains(spared.accessKeyId()), listed);
+    assertEquals(listed.contains("there may be more"), listed.endsWith("exit 1"), listed);
     assertFalse(list(bucket, "").contains(session.secret()));
 
     assertEquals(
@@ -181,6 +182,7 @@ final class EndedSessionsIT {
     }
 
     var said = coffer("session", "list", bucket, "--json");
+    assertTrue(said.endsWith("more sessions of " + bucket + "\nexit 1"), said);
     var json = new JsonMapper().readTree(said).at("/buckets/0");
     assertFalse(json.get("complete").asBoolean(), said);
     assertTrue(json.at("/gaps/0").asText().contains("started less than 5 minutes ago"), said);
@@ -190,6 +192,8 @@ final class EndedSessionsIT {
     ahead = ahead.plusMinutes(5);
     var listing = list(bucket, "");
     assertEquals("true", RawClient.element(listing, "IsComplete"), listing);
+    var whole = Coffer.run("session", "list", bucket, "--data", server.data().toString());
+    assertTrue(whole.endsWith("exit 0"), whole);
   }
 
   @Test

@@ -64,7 +64,7 @@ final class StartedCluster implements AutoCloseable {
             // Three between nodes for each one for clients.
             FreePorts.inARow(3 * zones * nodes));
     try {
-      cluster.up();
+      cluster.up(false);
       return cluster;
     } catch (Exception | Error failed) {
       cluster.close();
@@ -72,9 +72,14 @@ final class StartedCluster implements AutoCloseable {
     }
   }
 
-  /** Starts what does not run. */
+  /** Starts what does not run. The cluster may still be repairing what the test did to it. */
   void up() throws Exception {
+    up(true);
+  }
+
+  private void up(boolean mayRepair) throws Exception {
     run(
+        mayRepair,
         "up",
         "--zones",
         Integer.toString(zones),
@@ -86,7 +91,7 @@ final class StartedCluster implements AutoCloseable {
         Integer.toString(port));
   }
 
-  private void run(String... words) throws IOException {
+  private void run(boolean mayRepair, String... words) throws IOException {
     var command = new ArrayList<>(List.of("cluster"));
     command.addAll(List.of(words));
     command.addAll(List.of("--data", folder.toString()));
@@ -97,10 +102,15 @@ final class StartedCluster implements AutoCloseable {
     builder.environment().put("COFFER_ROOT_ACCESS_KEY_ID", StartedServer.ACCESS_KEY);
     builder.environment().put("COFFER_ROOT_SECRET_ACCESS_KEY", StartedServer.SECRET);
     var process = builder.start();
-    if (!ended(process) || process.exitValue() != 0) {
+    if (!ended(process)
+        || (process.exitValue() != 0 && !(mayRepair && isOnlyUnhealthy(log.toPath())))) {
       process.destroyForcibly();
       throw new IllegalStateException(Files.readString(log.toPath()) + "\n" + logs());
     }
+  }
+
+  private static boolean isOnlyUnhealthy(Path log) throws IOException {
+    return Files.readAllLines(log).getLast().contains("the nodes run, but the cluster is not");
   }
 
   private static boolean ended(Process process) {

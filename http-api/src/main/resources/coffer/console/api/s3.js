@@ -87,9 +87,10 @@ export function arnOf(bucket) {
  * Lists the buckets of a kind.
  *
  * @param {'s3' | 's3express'} kind
+ * @param {{partial?: boolean}} [options] whether to leave out a zone that does not answer, in place of failing
  * @returns {Promise<Bucket[]>}
  */
-export async function listBuckets(kind) {
+export async function listBuckets(kind, {partial = false} = {}) {
   /** @type {Bucket[]} */
   const buckets = [];
   /** @type {string | undefined} */
@@ -97,6 +98,7 @@ export async function listBuckets(kind) {
   do {
     const response = await session.send({
       service: kind,
+      headers: partial ? {'x-coffer-partial-listing': 'true'} : {},
       query:
         kind === 's3'
           ? {'continuation-token': token, 'max-buckets': 1000}

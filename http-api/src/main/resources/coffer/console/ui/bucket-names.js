@@ -27,7 +27,7 @@ class BucketNames extends PageElement {
 
   async load() {
     // Whoever may not list buckets can still name one.
-    const buckets = await listBuckets(this.directory ? 's3express' : 's3').catch(() => []);
+    const buckets = await listBuckets(this.directory ? 's3express' : 's3', {partial: true}).catch(() => []);
     this.names = buckets.slice(0, SUGGESTED_MAX).map(({name}) => name);
   }
 

@@ -20,6 +20,8 @@ import {openByName, openForm} from './open-bucket.js';
 
 /** @typedef {import('../api/s3.js').Bucket} Bucket */
 
+const PARTIAL_AFTER_MILLIS = 1000;
+
 class BucketsView extends View {
   static properties = {buckets: {state: true}, filter: {state: true}};
 
@@ -80,13 +82,25 @@ class BucketsView extends View {
   async load() {
     this.usages = this.newUsages();
     this.exposures = this.newExposures();
-    /** @type {Bucket[]} */
-    const found = [];
-    // Each kind is shown as it arrives: directory buckets take a while when a zone does not answer.
-    const lists = (/** @type {const} */ (['s3', 's3express'])).map(async (kind) => {
-      found.push(...(await listBuckets(kind)));
-      this.buckets = found.sort((one, other) => (one.name < other.name ? -1 : 1)).slice();
-    });
+    /** @type {Map<string, Bucket[]>} */
+    const found = new Map();
+    /** @param {string} kind @param {Bucket[]} buckets */
+    const show = (kind, buckets) => {
+      found.set(kind, buckets);
+      this.buckets = [...found.values()].flat().sort((one, other) => (one.name < other.name ? -1 : 1));
+    };
+    // Without a zone, the whole list fails late and names that zone. The other zones' buckets need not wait for that.
+    const meanwhile = setTimeout(async () => {
+      const some = await listBuckets('s3express', {partial: true}).catch(() => undefined);
+      if (some && !found.has('s3express')) {
+        show('s3express', some);
+      }
+    }, PARTIAL_AFTER_MILLIS);
+    const lists = (/** @type {const} */ (['s3', 's3express'])).map(async (kind) => show(kind, await listBuckets(kind)));
+    lists[1].then(
+      () => clearTimeout(meanwhile),
+      (error) => isDenied(error) && clearTimeout(meanwhile),
+    );
     const failures = (await Promise.allSettled(lists)).flatMap((list) => (list.status === 'rejected' ? [list.reason] : []));
     this.denied = failures.some(isDenied);
     const failure = failures.find((reason) => !isDenied(reason));

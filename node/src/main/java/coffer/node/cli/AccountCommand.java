@@ -8,6 +8,7 @@ import coffer.node.config.StartException;
 import coffer.store.text.XmlElement;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -55,6 +56,7 @@ final class AccountCommand {
         } while (marker.isPresent());
       }
       store.print(Map.of("accounts", all), () -> AccountText.table(all));
+      requireUse(all);
     }
   }
 
@@ -70,6 +72,14 @@ final class AccountCommand {
       try (var client = store.awsFirst().admin()) {
         print(store, client.iam("CreateAccount", Map.of("AccountName", name)));
       }
+    }
+  }
+
+  private static void requireUse(List<ShownAccount> shown) {
+    if (shown.stream().anyMatch(account -> account.use() == null)) {
+      throw new StartException(
+          "the use is unknown, since a zone does not answer or is still counting: see coffer"
+              + " status");
     }
   }
 
@@ -93,7 +103,9 @@ final class AccountCommand {
   static final class Show extends OfAccount {
     @Override
     public void run() {
-      print(store, call("GetAccount", Map.of()));
+      var answer = call("GetAccount", Map.of());
+      print(store, answer);
+      requireUse(List.of(ShownAccount.of(answer.child("Account").orElseThrow(), Optional.empty())));
     }
   }
 

@@ -167,6 +167,14 @@ final class ClusterCommand {
           "coffer: all nodes ready after " + seconds + " s; clients may use any of them");
       System.out.println("  export AWS_ENDPOINT_URL=" + cluster.urls().getFirst());
       System.out.println("  set -a; . " + cluster.rootCredentials() + "; set +a");
+      requireHealthy(faults);
+    }
+
+    static void requireHealthy(Optional<List<Condition>> faults) {
+      if (!faults.map(List::isEmpty).orElse(false)) {
+        throw new StartException(
+            "the nodes run, but the cluster is not known to be healthy: see coffer cluster status");
+      }
     }
 
     private static long secondsSince(long nanos) {

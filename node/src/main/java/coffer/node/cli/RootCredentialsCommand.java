@@ -35,13 +35,9 @@ final class RootCredentialsCommand {
       var data = folder.settings().data();
       var rotated = rotate(data);
       System.out.println("coffer: the old root credentials and their sessions are revoked");
-      if (!rotated.everywhere()) {
-        System.out.println(
-            "coffer: a node does not answer, and accepts them until it has caught up: see coffer"
-                + " status");
-      }
       System.out.println("coffer: to use the new access key " + rotated.accessKeyId() + ":");
       System.out.println("  set -a; . " + RootCredentials.file(data) + "; set +a");
+      requireEverywhere(rotated.everywhere());
     }
   }
 
@@ -59,6 +55,14 @@ final class RootCredentialsCommand {
         throw new StartException("the rotation is not confirmed: " + Reason.of(failed));
       }
       throw failed;
+    }
+  }
+
+  static void requireEverywhere(boolean everywhere) {
+    if (!everywhere) {
+      throw new StartException(
+          "a node does not answer, and accepts the old credentials until it has caught up: see"
+              + " coffer status");
     }
   }
 }

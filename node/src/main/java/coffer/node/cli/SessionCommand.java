@@ -61,9 +61,13 @@ final class SessionCommand {
       try (var client = store.awsFirst().admin()) {
         var buckets = bucket == null ? buckets(client) : List.of(bucket);
         var all = new ArrayList<ShownSessions>();
+        var incomplete = new ArrayList<String>();
         for (var each : buckets) {
           var shown =
               ShownSessions.of(each, client.s3("GET", "/" + each, query).xml("ListSessionsResult"));
+          if (!shown.complete()) {
+            incomplete.add(each);
+          }
           if (store.json()) {
             all.add(shown);
           } else {
@@ -73,6 +77,10 @@ final class SessionCommand {
         store.print(
             Map.of("buckets", all),
             () -> buckets.isEmpty() ? "coffer: the account has no directory bucket\n" : "");
+        if (!incomplete.isEmpty()) {
+          throw new StartException(
+              "there may be more sessions of " + String.join(", ", incomplete));
+        }
       }
     }
   }

@@ -15,6 +15,8 @@ import coffer.node.runtime.TerminalText;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -50,6 +52,7 @@ final class TraceCommand implements Runnable {
 
   @Mixin private StoreOptions store = new StoreOptions();
 
+  private final Set<String> missed = new TreeSet<>();
   private long shown;
 
   @Override
@@ -65,6 +68,9 @@ final class TraceCommand implements Runnable {
       // The output fails when the reader of a pipe has left.
       admin.follow(
           TraceRoutes.TRACE, filter, () -> shown < count && !System.out.checkError(), this::print);
+    }
+    if (!missed.isEmpty()) {
+      throw new StartException("the trace lacks requests of node " + String.join(", ", missed));
     }
   }
 
@@ -97,6 +103,11 @@ final class TraceCommand implements Runnable {
       TraceText.lines(event, ZoneId.systemDefault()).forEach(System.out::println);
     } else if (!(event instanceof TraceEvent.Unknown)) {
       System.out.println(TraceText.json(event));
+    }
+    if (event instanceof TraceEvent.Untraced untraced) {
+      missed.add(untraced.node());
+    } else if (event instanceof TraceEvent.Dropped dropped) {
+      missed.add(dropped.node());
     }
     shown += event instanceof TraceEvent.Request ? 1 : 0;
   }

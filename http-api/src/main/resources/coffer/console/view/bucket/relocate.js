@@ -24,7 +24,7 @@ export async function relocate(how, source) {
   if (!seen) {
     return undefined;
   }
-  const lists = await Promise.allSettled([listBuckets('s3'), listBuckets('s3express')]);
+  const lists = await Promise.allSettled([listBuckets('s3'), listBuckets('s3express', {partial: true})]);
   const names = lists.flatMap((list) => (list.status === 'fulfilled' ? list.value : []));
   const buckets = new Set([source.bucket, ...names.map(({name}) => name)]);
   const target = {bucket: source.bucket, key: source.key};

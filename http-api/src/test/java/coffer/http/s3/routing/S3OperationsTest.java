@@ -79,7 +79,7 @@ final class S3OperationsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void listingWithoutAZoneFailsOnlyOnRequest(boolean complete) {
+  void listingLeavesOutAZoneOnlyOnRequest(boolean partial) {
     var buckets = new InMemoryBuckets();
     buckets.loseZone();
     var clock = Clock.fixed(Samples.NOW, ZoneOffset.UTC);
@@ -89,10 +89,10 @@ final class S3OperationsTest {
             .filter(row -> row.operation().equals("ListDirectoryBuckets"))
             .findFirst()
             .orElseThrow();
-    var headers = complete ? Map.of("x-coffer-complete-listing", "true") : Map.<String, String>of();
+    var headers = partial ? Map.of("x-coffer-partial-listing", "true") : Map.<String, String>of();
     var listed = route.handle(Samples.call(Samples.root(), "GET", "/", headers));
     assertEquals(
-        complete, listed.handle((_, failure) -> failure != null).toCompletableFuture().join());
+        partial, listed.handle((_, failure) -> failure == null).toCompletableFuture().join());
   }
 
   private static boolean isDenied(Route route, String actions) {

@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class ZoneUses {
   private final IndexCalls calls;
   private final Map<String, Map<String, QuotaUse>> reported = new ConcurrentHashMap<>();
+  private final Set<String> silent = ConcurrentHashMap.newKeySet();
   private final Set<String> asked = ConcurrentHashMap.newKeySet();
 
   ZoneUses(IndexCalls calls) {
@@ -36,15 +37,20 @@ final class ZoneUses {
                   if (reply instanceof IndexReply.Uses(var uses)) {
                     uses.ifPresent(known -> reported.put(group, known));
                   }
+                  if (failure == null) {
+                    silent.remove(group);
+                  } else {
+                    silent.add(group);
+                  }
                   asked.remove(group);
                 });
       }
     }
   }
 
-  /** Whether each of the groups has answered since this node started. */
+  /** Whether each of the groups has answered, also to the last question. */
   boolean knows(List<String> groups) {
-    return reported.keySet().containsAll(groups);
+    return reported.keySet().containsAll(groups) && groups.stream().noneMatch(silent::contains);
   }
 
   QuotaUse of(String account, List<String> groups) {

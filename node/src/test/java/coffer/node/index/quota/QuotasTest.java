@@ -47,7 +47,8 @@ final class QuotasTest {
     reachable.clear();
     reachable.put("b", 5L);
     quotas.askZones();
-    assertEquals(Optional.of(new QuotaUse(15, 2)), quotas.useOfAccount("1"));
+    assertEquals(new QuotaUse(15, 2), quotas.states().getFirst().use());
+    assertEquals(Optional.empty(), quotas.useOfAccount("1"), "an old figure is not shown");
 
     zones.remove("a");
     quotas.askZones();

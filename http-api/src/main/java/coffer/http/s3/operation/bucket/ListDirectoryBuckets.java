@@ -17,8 +17,8 @@ import java.util.concurrent.CompletionStage;
 public final class ListDirectoryBuckets implements S3Operation {
   private static final int BUCKETS_MAX = 1000;
 
-  /** The header by which a client prefers an error to a list without a zone that is down. */
-  private static final String COMPLETE = "x-coffer-complete-listing";
+  /** The header by which a client prefers a list without a zone that is down to an error. */
+  private static final String PARTIAL = "x-coffer-partial-listing";
 
   private final Buckets buckets;
   private final Access access;
@@ -34,8 +34,8 @@ public final class ListDirectoryBuckets implements S3Operation {
     var query = call.request().query();
     var account = call.caller().principal().account();
     int limit = BucketPages.number(query, "max-directory-buckets", 0, BUCKETS_MAX, BUCKETS_MAX);
-    boolean complete = call.request().headers().first(COMPLETE).orElse("").equals("true");
-    return new BucketPages(complete ? buckets::listCompletely : buckets::list)
+    boolean partial = call.request().headers().first(PARTIAL).orElse("").equals("true");
+    return new BucketPages(partial ? buckets::list : buckets::listCompletely)
         .page(BucketKind.DIRECTORY, account, query.first("continuation-token"), "", limit)
         .thenApply(
             page -> {
