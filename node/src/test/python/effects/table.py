@@ -251,7 +251,8 @@ TASKS = {
        node/object/lifecycle/Housekeeping:garbage node/object/lifecycle/Housekeeping:garbage-while-room-is-scarce
        node/start/AbandonedParts node/start/ClusterServices:* node/start/StandaloneHealing:starting-the-repair""":
         {DATA: UPKEEP, WRITES: UPKEEP, DELETES: UPKEEP},
-    """audit/AuditHistory logfile/LogQueue node/start/ClientServices:locked-objects-of-keys-to-be-deleted
+    """audit/AuditShelf node/start/NodeAuditLogs:copies-of-audit-logs node/start/KeyServices:count-of-anonymous-calls
+       logfile/LogQueue node/start/ClientServices:locked-objects-of-keys-to-be-deleted
        node/start/ClientServices:review-of-configurations node/start/KeyServices:review-of-key-policies
        node/start/KeyServices:last-use-of-access-keys node/start/KeyServices:last-use-of-KMS-keys
        node/start/ClientServices:dependents-of-keys-to-be-deleted

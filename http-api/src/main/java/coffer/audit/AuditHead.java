@@ -40,6 +40,16 @@ record AuditHead(Link before, Link last) {
     return Optional.of(new AuditHead(link(words[0], words[1]), link(words[2], words[3])));
   }
 
+  /** The number of the record before the oldest one that is kept, without a check; else 0. */
+  static long retired(Path file) {
+    try {
+      var text = Files.readString(file, StandardCharsets.ISO_8859_1);
+      return HexFormat.fromHexDigitsToLong(text.split(" ", 2)[0]);
+    } catch (IOException | IllegalArgumentException damaged) {
+      return 0;
+    }
+  }
+
   private static Link link(String sequence, String mac) {
     return new Link(HexFormat.fromHexDigitsToLong(sequence), mac);
   }

@@ -1,105 +1,43 @@
 package coffer.audit;
 
+import coffer.audit.AuditFiles.Numbered;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.Optional;
 
 /**
- * The search in this node's audit log, from the newest record backwards. Each call reads a limited
- * part, on a thread of the log's own.
+ * The search in one audit log, from the newest record backwards. Each call reads a limited part.
+ * Blocks.
  */
-public final class AuditHistory implements AuditSource, AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(AuditHistory.class);
+final class AuditHistory {
   private static final long STEP_BYTES_MAX = 32L << 20;
   private static final int ANSWER_BYTES_MAX = 1 << 20;
-  private static final int WAITING_MAX = 64;
-  private static final int ATTEMPTS = 5;
 
   /** Records are written in the order of their times but for so many seconds. */
   private static final int DISORDER_SECONDS = 60;
 
+  private final String id;
   private final Path log;
   private final long stepBytes;
-  private final ThreadPoolExecutor thread;
 
   /**
    * @param log the current file
    */
-  public AuditHistory(Path log) {
-    this(log, STEP_BYTES_MAX);
+  AuditHistory(String id, Path log) {
+    this(id, log, STEP_BYTES_MAX);
   }
 
-  AuditHistory(Path log, long stepBytes) {
+  AuditHistory(String id, Path log, long stepBytes) {
+    this.id = id;
     this.log = log;
     this.stepBytes = stepBytes;
-    thread =
-        new ThreadPoolExecutor(
-            1,
-            1,
-            10,
-            TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(WAITING_MAX),
-            Thread.ofPlatform().name("coffer-audit-search").daemon().factory());
-    thread.allowCoreThreadTimeOut(true);
   }
 
-  @Override
-  public CompletionStage<AuditStep> search(AuditQuery query, String from) {
-    try {
-      var position = from.isEmpty() ? AuditPosition.END : AuditPosition.parse(from);
-      return CompletableFuture.supplyAsync(() -> step(query, position), thread);
-    } catch (IllegalArgumentException malformed) {
-      return CompletableFuture.failedFuture(malformed);
-    } catch (RejectedExecutionException full) {
-      return CompletableFuture.failedFuture(new AuditBusyException());
-    }
-  }
-
-  private AuditStep step(AuditQuery query, AuditPosition from) {
-    try {
-      return new Step(query).read(from);
-    } catch (IOException failed) {
-      throw new UncheckedIOException("cannot read the audit log", failed);
-    }
-  }
-
-  /** A file of the log by the number of its first record. */
-  private record Numbered(long number, Path path) {}
-
-  /** The files with records, newest first. */
-  private List<Numbered> files() throws IOException {
-    for (int attempt = 1; true; attempt++) {
-      var files = new ArrayList<Numbered>();
-      try {
-        long current = AuditFiles.first(log);
-        for (var file : AuditFiles.full(log)) {
-          files.addFirst(new Numbered(AuditFiles.number(file), file));
-        }
-        if (Files.size(log) > 0) {
-          files.addFirst(new Numbered(current, log));
-        }
-        if (AuditFiles.first(log) == current) {
-          return files;
-        }
-      } catch (NoSuchFileException renamed) {
-        LOG.debug("the audit log begins a new file");
-      }
-      if (attempt == ATTEMPTS) {
-        return files;
-      }
-    }
+  /** See {@link AuditHolder#search}. */
+  AuditStep search(AuditQuery query, String from) throws IOException {
+    return new Step(query).read(from.isEmpty() ? AuditPosition.END : AuditPosition.parse(from));
   }
 
   /** One call's reading. */
@@ -118,8 +56,10 @@ public final class AuditHistory implements AuditSource, AutoCloseable {
     }
 
     AuditStep read(AuditPosition from) throws IOException {
-      for (var file : files()) {
-        if (file.number() > from.file() || !Files.exists(file.path())) {
+      var files = AuditFiles.all(log);
+      for (int at = files.size() - 1; at >= 0; at--) {
+        var file = files.get(at);
+        if (file.number() > from.file()) {
           continue;
         }
         try (var lines = new BackwardLines(file.path())) {
@@ -135,8 +75,31 @@ public final class AuditHistory implements AuditSource, AutoCloseable {
             break;
           }
         }
+        var gap = gapBefore(file, files.subList(0, at)).flatMap(one -> one.foundBy(query));
+        if (gap.isPresent()) {
+          var older = new AuditPosition(file.number() - 1, Long.MAX_VALUE).text();
+          found.add(new AuditStep.Found(gap.get(), older));
+          reached = Math.min(reached, gap.get().second());
+          return answer(at == 0 ? "" : older);
+        }
       }
       return answer("");
+    }
+
+    /** The numbers of the records show that a file was deleted or cut short. */
+    private Optional<AuditGap> gapBefore(Numbered file, List<Numbered> older) throws IOException {
+      if (file.number() <= 1 || AuditCopies.isCut(id)) {
+        return Optional.empty();
+      }
+      var last = older.isEmpty() ? new byte[0] : AuditFiles.lastLine(older.getLast().path());
+      if (AuditChain.link(last).filter(link -> link.sequence() + 1 == file.number()).isPresent()) {
+        return Optional.empty();
+      }
+      try (var lines = new AuditLines(file.path())) {
+        long next = BackwardLines.second(lines.next().orElse(last), 0);
+        long before = Math.max(0, BackwardLines.second(last, 0));
+        return Optional.of(new AuditGap(id, before, Math.max(before, next)));
+      }
     }
 
     private AuditStep answer(String next) {
@@ -177,10 +140,5 @@ public final class AuditHistory implements AuditSource, AutoCloseable {
                 answerBytes += line.length;
               });
     }
-  }
-
-  @Override
-  public void close() {
-    thread.shutdownNow();
   }
 }

@@ -1,13 +1,18 @@
 package coffer.audit;
 
+import coffer.kms.stage.StageFailure;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -16,10 +21,14 @@ import java.util.function.Supplier;
 
 /**
  * The search in the audit logs of all nodes, merged by time, newest first. A page's token names for
- * each node the place at which its log goes on. Nodes that do not answer are left out.
+ * each log the place at which it goes on. A log whose original is gone is read from a copy, and
+ * ends with an {@link AuditGap}.
  */
 public final class AuditTrail {
-  private final Supplier<Map<String, AuditSource>> nodes;
+  /** Follows a log's id in the name of the gap at its end. */
+  private static final String END = "~";
+
+  private final Supplier<Map<String, AuditHolder>> nodes;
   private final String operator;
 
   /**
@@ -34,10 +43,10 @@ public final class AuditTrail {
   }
 
   /**
-   * @param nodes the logs by node id
+   * @param nodes the holders of logs by name
    * @param operator the account that sees the records of Coffer itself, too
    */
-  public AuditTrail(Supplier<Map<String, AuditSource>> nodes, String operator) {
+  public AuditTrail(Supplier<Map<String, AuditHolder>> nodes, String operator) {
     this.nodes = nodes;
     this.operator = operator;
   }
@@ -48,42 +57,96 @@ public final class AuditTrail {
   }
 
   /**
-   * Looks for events.
+   * Looks for events. Fails with {@link AuditIncompleteException} if a holder does not answer, and
+   * with {@link IllegalArgumentException} if the token is none.
    *
    * @param token of an earlier page with the same query
-   * @throws IllegalArgumentException when the token is none
+   * @param partial whether to go on without holders that do not answer
    */
-  public CompletionStage<Page> lookUp(AuditQuery query, Optional<String> token) {
-    var sources = nodes.get();
-    var places = token.map(AuditTrail::places);
-    var steps = new ConcurrentHashMap<String, AuditStep>();
-    var failures = new ConcurrentHashMap<String, Throwable>();
-    var asked = new ArrayList<CompletableFuture<Boolean>>();
-    sources.forEach(
-        (node, log) -> {
-          if (places.isPresent() && !places.get().containsKey(node)) {
-            return;
-          }
-          var from = places.map(known -> known.getOrDefault(node, "")).orElse("");
-          asked.add(
-              log.search(query, from)
-                  .handle(
-                      (step, failure) -> {
-                        if (failure == null) {
-                          steps.put(node, step);
-                        } else {
-                          failures.put(node, failure);
-                        }
-                        return true;
-                      })
-                  .toCompletableFuture());
-        });
-    return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
+  public CompletionStage<Page> lookUp(
+      AuditQuery query, Optional<String> token, boolean partial, Instant now) {
+    var holders = nodes.get();
+    return AuditSurvey.of(holders)
         .thenCompose(
-            all ->
-                steps.isEmpty() && !failures.isEmpty()
-                    ? CompletableFuture.failedFuture(failures.values().iterator().next())
-                    : CompletableFuture.completedFuture(merged(steps, query.max())));
+            survey -> {
+              var places = token.map(AuditTrail::places);
+              requireAnswers(survey.silent(), partial);
+              var search = new Search(query, places);
+              for (var offer : survey.best()) {
+                var log = offer.log();
+                search.ask(
+                    offer.holder(), Objects.requireNonNull(holders.get(offer.holder())), log.id());
+                if (!log.original() && !AuditCopies.isCut(log.id())) {
+                  long ended = survey.ended(log.id()).orElse(now.getEpochSecond());
+                  search.add(new AuditGap(log.id(), log.newest(), Math.max(log.newest(), ended)));
+                }
+              }
+              return search.page(partial);
+            });
+  }
+
+  private static void requireAnswers(Map<String, Throwable> failures, boolean partial) {
+    if (failures.values().stream().anyMatch(AuditBusyException.class::isInstance)) {
+      throw new AuditBusyException();
+    }
+    if (!failures.isEmpty() && !partial) {
+      throw new AuditIncompleteException(failures.keySet());
+    }
+  }
+
+  /** The steps in all logs for one page. */
+  private static final class Search {
+    private final AuditQuery query;
+    private final Optional<Map<String, String>> places;
+    private final Set<String> logs = new HashSet<>();
+    private final Map<String, AuditStep> steps = new ConcurrentHashMap<>();
+    private final Map<String, Throwable> failures = new ConcurrentHashMap<>();
+    private final List<CompletableFuture<?>> asked = new ArrayList<>();
+
+    Search(AuditQuery query, Optional<Map<String, String>> places) {
+      this.query = query;
+      this.places = places;
+    }
+
+    private boolean goesOn(String name) {
+      return places.map(known -> known.containsKey(name)).orElse(true);
+    }
+
+    void ask(String name, AuditHolder holder, String log) {
+      logs.addAll(List.of(log, log + END));
+      if (goesOn(log)) {
+        asked.add(
+            holder
+                .search(log, query, places.map(known -> known.get(log)).orElse(""))
+                .thenAccept(step -> steps.put(log, step))
+                .exceptionally(
+                    failure -> {
+                      failures.put(name, StageFailure.cause(failure));
+                      return null;
+                    })
+                .toCompletableFuture());
+      }
+    }
+
+    void add(AuditGap gap) {
+      var place = AuditPosition.BEGINNING.text();
+      gap.foundBy(query)
+          .filter(_ -> goesOn(gap.log() + END))
+          .map(event -> new AuditStep(place, List.of(new AuditStep.Found(event, place)), "", 0))
+          .ifPresent(step -> steps.put(gap.log() + END, step));
+    }
+
+    CompletionStage<Page> page(boolean partial) {
+      if (!partial && places.filter(known -> !logs.containsAll(known.keySet())).isPresent()) {
+        throw new IllegalArgumentException("the token names a log that nobody has");
+      }
+      return CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new))
+          .thenApply(
+              _ -> {
+                requireAnswers(failures, partial);
+                return merged(steps, query.max());
+              });
+    }
   }
 
   /**

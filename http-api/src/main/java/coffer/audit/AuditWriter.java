@@ -21,7 +21,11 @@ final class AuditWriter implements AutoCloseable {
   /** The last number that was used, also by a record that could not be written. */
   private long sequence;
 
-  AuditWriter(Path log, byte[] key, Rotation rotation, InstantSource clock) throws IOException {
+  /**
+   * @param fullBytesMax the limit of all full files together
+   */
+  AuditWriter(Path log, byte[] key, Rotation rotation, long fullBytesMax, InstantSource clock)
+      throws IOException {
     this.chain = new AuditChain(key);
     var headPath = log.resolveSibling(AuditHead.FILE);
     RotatingFile.setAsideIfUnreadable(headPath, AuditFiles.TAIL_BYTES);
@@ -30,15 +34,22 @@ final class AuditWriter implements AutoCloseable {
     sequence = head.last().sequence();
     headFile = RotatingFile.open(headPath);
     head.write(headFile, chain);
-    file = new RotatingFile(log, true, rotation, new FullFiles(log), clock);
+    file = new RotatingFile(log, true, rotation, new FullFiles(log, fullBytesMax), clock);
   }
 
   /** The full files, which are named after their first record. */
   private final class FullFiles implements RotatingFile.FullFiles {
     private final Path log;
+    private final long bytesMax;
 
-    FullFiles(Path log) {
+    FullFiles(Path log, long bytesMax) {
       this.log = log;
+      this.bytesMax = bytesMax;
+    }
+
+    @Override
+    public long bytesMax() {
+      return bytesMax;
     }
 
     @Override

@@ -55,6 +55,11 @@ public final class RotatingFile implements AutoCloseable {
     /** All of them, oldest first. */
     List<Path> list() throws IOException;
 
+    /** The limit of all of them together. The newest stays in any case. */
+    default long bytesMax() {
+      return Long.MAX_VALUE;
+    }
+
     /** Called before the oldest file is deleted. */
     default void beforeDeletion(Path oldest) throws IOException {}
   }
@@ -201,11 +206,18 @@ public final class RotatingFile implements AutoCloseable {
   }
 
   private void deleteOldest() throws IOException {
-    if (rotation.keptFiles() == 0) {
-      return;
-    }
     var full = fullFiles.list();
-    for (var oldest : full.subList(0, Math.max(0, full.size() - rotation.keptFiles()))) {
+    int filesMax = rotation.keptFiles() == 0 ? full.size() : rotation.keptFiles();
+    int kept = 0;
+    long bytes = 0;
+    for (var newest : full.reversed()) {
+      bytes += newest.toFile().length();
+      if (kept == filesMax || (kept > 0 && bytes > fullFiles.bytesMax())) {
+        break;
+      }
+      kept++;
+    }
+    for (var oldest : full.subList(0, full.size() - kept)) {
       fullFiles.beforeDeletion(oldest);
       Files.delete(oldest);
     }

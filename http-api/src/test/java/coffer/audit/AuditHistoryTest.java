@@ -63,15 +63,17 @@ final class AuditHistoryTest {
   /** All that is found, in steps. */
   private List<String> find(long stepBytes, AuditQuery query) throws Exception {
     var found = new ArrayList<String>();
-    try (var history = new AuditHistory(folder.resolve("audit.log"), stepBytes)) {
-      String next = "";
-      do {
-        var step = history.search(query, next).toCompletableFuture().get();
-        assertTrue(step.events().size() <= query.max());
-        step.events().forEach(one -> found.add(one.event().id().substring("event-".length())));
-        next = step.next();
-      } while (!next.isEmpty());
-    }
+    var history = new AuditHistory("log", folder.resolve("audit.log"), stepBytes);
+    String next = "";
+    do {
+      var step = history.search(query, next);
+      assertTrue(step.events().size() <= query.max());
+      for (var one : step.events()) {
+        var event = one.event();
+        found.add(event.name().equals(AuditGap.NAME) ? "gap" : event.id().replace("event-", ""));
+      }
+      next = step.next();
+    } while (!next.isEmpty());
     return found;
   }
 
@@ -131,6 +133,24 @@ final class AuditHistoryTest {
     assertEquals(numbers(2, 0, 1), find(Long.MAX_VALUE, query(0, 1000, 50)));
     Files.write(log, new byte[300_000], StandardOpenOption.APPEND);
     assertEquals(numbers(2, 0, 1), find(Long.MAX_VALUE, query(0, 1000, 50)));
+  }
+
+  @Test
+  void everySearchThatCoversADeletedFileFindsAGap() throws Exception {
+    write(0, 200);
+    write(200, 400);
+    write(400, 600);
+    var full = AuditFiles.full(folder.resolve("audit.log"));
+    var nobody = new Attribute(AttributeKey.Username, "nobody");
+    assertEquals(List.of(), find(1000, query(0, 1000, 50, nobody)));
+    long lost = AuditFiles.number(full.get(1));
+    Files.delete(full.get(1));
+    assertEquals(List.of("gap"), find(1000, query(0, 1000, 50, nobody)));
+    assertEquals(List.of("gap"), find(1000, query(lost, lost, 1)));
+    assertEquals(List.of("3"), find(1000, query(3, 3, 1)));
+    Files.delete(full.getFirst());
+    assertEquals(List.of("gap"), find(1000, query(3, 3, 1)));
+    assertEquals(List.of("599"), find(1000, query(599, 599, 1)));
   }
 
   @Test

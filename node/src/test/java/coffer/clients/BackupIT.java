@@ -25,6 +25,7 @@ final class BackupIT {
     var place = folder.resolve("backups").toString();
     var key = Files.copy(data.resolve("root-key"), folder.resolve("kept-key")).toString();
     try (var server = StartedServer.embeddedIn(data)) {
+      assertFalse(AuditSearch.page(server.endpoint(), "Any").contains("AuditRecordsMissing"));
       assertDone(Coffer.run("backup", "--to", place, "--data", data.toString()));
       server.s3().createBucket(bucket -> bucket.bucket("later"));
       server.s3().putObject(put -> put.bucket("later").key("k"), RequestBody.fromString("v"));
@@ -52,6 +53,9 @@ final class BackupIT {
             "--root-key",
             key));
     try (var server = StartedServer.embeddedIn(restored)) {
+      var audited = AuditSearch.page(server.endpoint(), "LookupEvents");
+      assertTrue(audited.contains("\"EventName\":\"LookupEvents\""), audited);
+      assertTrue(audited.contains("AuditRecordsMissing"), "those after the backup");
       StoredData.assertHeldBy(server);
       var resumed = Coffer.run("resume", "--data", restored.toString());
       assertTrue(resumed.contains("lifecycle rules resume"), resumed);
@@ -149,6 +153,7 @@ final class BackupIT {
               "restore", "--from", place, "--data", data, "--bucket", "old", "--prefix", "k"));
       var content = server.s3().getObjectAsBytes(get -> get.bucket("old").key("k"));
       assertEquals("x".repeat(20_000), content.asUtf8String());
+      assertTrue(AuditSearch.page(server.endpoint(), "Any").contains("before-the-backup"));
       var next = Coffer.run("backup", "--to", place, "--data", data);
       assertTrue(next.contains(" 0 new blobs"), next);
     }

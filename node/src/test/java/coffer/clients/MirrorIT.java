@@ -123,6 +123,8 @@ final class MirrorIT {
       while (acknowledged.size() < OBJECTS_MIN && writers.getFirst().isAlive()) {
         Thread.sleep(Duration.ofMillis(10));
       }
+      HealthPages.await(
+          () -> AuditSearch.isCopied(drive(2).resolve("mirror"), BUCKET), copied -> copied);
       server.kill();
       for (var writer : writers) {
         writer.join();
@@ -135,6 +137,8 @@ final class MirrorIT {
       server.startAgain();
       assertAllReadable(server);
       assertTrue(status(server).contains("RUNNING_FROM_MIRROR"));
+      var audited = AuditSearch.page(server.endpoint(), "CreateBucket");
+      assertTrue(audited.contains(BUCKET) && audited.contains("AuditRecordsMissing"), audited);
       assertEquals(List.of(), Folders.list(drive(0)));
       assertFalse(Files.exists(drive(1)));
 

@@ -44,7 +44,7 @@ final class ThreadsTest {
           "a pool or queue for the I/O of requests",
           """
           SerialExecutor StalledTaskWatcher FileThreads JournalMover DelayedFsync LogMirror VotedTerm
-          DriveThread LogQueue ReplicatedOutboxes AuditHistory HttpPeerCalls OutboundClient\
+          DriveThread LogQueue ReplicatedOutboxes AuditShelf HttpPeerCalls OutboundClient\
           """,
           "the proof that virtual threads still run",
           "CarrierWatch",

@@ -20,16 +20,18 @@ import {session} from './session.js';
  * Looks for events, newest first.
  *
  * @param {Record<string, string>} attributes by their names in the API; an event has all of them
- * @param {{start?: Date, end?: Date, token?: string}} [options]
+ * @param {{start?: Date, end?: Date, token?: string, partial?: boolean}} [options] `partial` leaves out nodes that do not
+ *   answer, in place of failing
  * @returns {Promise<{events: Event[], token?: string}>}
  */
-export async function lookupEvents(attributes, {start, end, token} = {}) {
+export async function lookupEvents(attributes, {start, end, token, partial} = {}) {
   const response = await session.send({
     service: 'cloudtrail',
     method: 'POST',
     headers: {
       'content-type': 'application/x-amz-json-1.1',
       'x-amz-target': 'com.amazonaws.cloudtrail.v20131101.CloudTrail_20131101.LookupEvents',
+      ...(partial ? {'x-coffer-partial-listing': 'true'} : {}),
     },
     body: JSON.stringify({
       LookupAttributes: Object.entries(attributes).map(([AttributeKey, AttributeValue]) => ({

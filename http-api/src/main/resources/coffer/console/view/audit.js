@@ -53,6 +53,8 @@ class AuditView extends View {
     /** @type {string | undefined} */
     this.token = undefined;
     this.live = true;
+    /** Whether the events lack those of a node. */
+    this.partial = false;
     /** @type {string[]} */
     this.people = [];
     /** @type {ReturnType<typeof setInterval> | undefined} */
@@ -118,9 +120,22 @@ class AuditView extends View {
   }
 
   async load() {
-    const page = await lookupEvents(this.filter, {start: this.time('from'), end: this.time('to')});
-    this.events = page.events;
-    this.token = page.token;
+    /** @param {boolean} partial */
+    const show = async (partial) => {
+      const page = await lookupEvents(this.filter, {start: this.time('from'), end: this.time('to'), partial});
+      this.events = page.events;
+      this.token = page.token;
+      this.partial = partial;
+    };
+    try {
+      await show(false);
+    } catch (error) {
+      // The error names the nodes that do not answer, and stays above the events of the others.
+      if (/** @type {any} */ (error).status === 503) {
+        await show(true);
+      }
+      throw error;
+    }
   }
 
   async more() {
@@ -130,6 +145,7 @@ class AuditView extends View {
         start: this.time('from'),
         end: this.time('to'),
         token: this.token,
+        partial: this.partial,
       });
       if (route === this.route && this.isConnected) {
         this.events = [...this.events, ...page.events];

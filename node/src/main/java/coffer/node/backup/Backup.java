@@ -209,6 +209,10 @@ public final class Backup {
         groups.add(copy(about.groups().get(at), frozen.get(at), blobs, heartbeat, progress));
       }
       blobs.finish();
+      var auditLogs =
+          about.readsAuditLogs()
+              ? new SavedAuditLogs(node, pace, this::saveAuditPiece).save(progress)
+              : null;
       var missing = blobs.missing();
       var allMissing = missing.size() > Manifest.MISSING_MAX ? write(missing) : null;
       var manifest =
@@ -226,10 +230,18 @@ public final class Backup {
               fileBytes + blobs.bytes(),
               firstOf(missing),
               data.toAbsolutePath().toString(),
-              allMissing);
+              allMissing,
+              auditLogs);
       requireStored(manifest);
       return manifest;
     }
+  }
+
+  private StoredFile saveAuditPiece(SavedFile piece, Content plain) throws IOException {
+    var known = Optional.ofNullable(before.get(piece.source()));
+    return known.filter(this::isSound).isPresent()
+        ? known.get()
+        : write(piece, known, stored -> encrypted(plain, stored));
   }
 
   private static List<String> firstOf(BlobIds missing) throws IOException {
@@ -305,6 +317,7 @@ public final class Backup {
       if (!newest.rootKey().equals(about.rootKey())) {
         return;
       }
+      newest.auditPieces().forEach(piece -> before.put(piece.source(), piece));
       for (var group : newest.groups()) {
         group.files().forEach(file -> before.put(group.name() + " " + file.source(), file));
       }

@@ -157,6 +157,9 @@ public final class Verification {
         }
       }
     }
+    for (var piece : manifest.auditPieces()) {
+      verify(piece).ifPresent(why -> problem("backup " + id + " has a damaged audit log: " + why));
+    }
     return Optional.of(manifest);
   }
 

@@ -1,5 +1,6 @@
 package coffer.node.folder;
 
+import coffer.audit.AuditCopies;
 import coffer.kms.durable.DurableFile;
 import coffer.kms.rootkey.PrivateFile;
 import coffer.kms.rootkey.VitalFile;
@@ -139,6 +140,11 @@ public final class Overlay implements AutoCloseable {
             "damaged-blobs",
             "root-key.check.next")) {
       copy(home.resolve(name), path().resolve(name));
+    }
+    try {
+      new AuditCopies(path()).linkTo(home);
+    } catch (IOException unreadable) {
+      LOG.warn("searches and backups will lack audit records: {}", Reason.of(unreadable));
     }
     for (var name : VitalFiles.NAMES) {
       if (!name.startsWith("chunks/")) {

@@ -1,70 +1,133 @@
 package coffer.node.start;
 
+import coffer.audit.AuditHolder;
+import coffer.audit.AuditKeepers;
 import coffer.audit.AuditQuery;
-import coffer.audit.AuditSource;
+import coffer.audit.AuditShelf;
 import coffer.audit.AuditStep;
+import coffer.audit.HeldLog;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
+import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler;
+import coffer.node.peer.PeerHandler.Answer;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/**
- * The searches in the audit logs of other nodes, and the answers to theirs. Nodes of earlier
- * releases do not answer.
- */
-final class AuditCalls implements PeerHandler {
-  static final String PATH = "/audit";
+/** The calls to the audit logs on other nodes, and the answers to theirs. */
+final class AuditCalls {
+  private static final String SEARCH = "/audit";
+  private static final String LOGS = "/held-audit-logs";
+  private static final String READ = "/held-audit-bytes";
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  private final AuditSource own;
   private final Members members;
   private final PeerCalls calls;
 
-  /** A question, exchanged as JSON. */
-  record Question(AuditQuery query, String from) {}
+  /**
+   * A search, exchanged as JSON.
+   *
+   * @param log null for the node's own, as release 0.5.0 asks and understands it
+   */
+  record Question(
+      AuditQuery query,
+      String from,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String log) {}
 
-  AuditCalls(AuditSource own, Members members, PeerCalls calls) {
-    this.own = own;
+  record Logs(List<HeldLog> logs) {}
+
+  record Part(String log, long file, long offset, int length) {}
+
+  AuditCalls(Members members, PeerCalls calls) {
     this.members = members;
     this.calls = calls;
   }
 
-  /** The logs of all nodes by node id. */
-  Map<String, AuditSource> logs() {
-    var logs = new HashMap<String, AuditSource>();
-    for (var member : members.all()) {
-      logs.put(member.nodeId(), (query, from) -> ask(member, new Question(query, from)));
-    }
-    logs.put(members.self().nodeId(), own);
-    return logs;
+  /** The handlers for the calls of other nodes, by path. */
+  static Map<String, PeerHandler> handlers(AuditShelf own) {
+    return Map.of(
+        LOGS,
+        _ -> own.logs().thenApply(logs -> new Answer.Whole(json(new Logs(logs)))),
+        READ,
+        handler(
+            Part.class, part -> own.read(part.log(), part.file(), part.offset(), part.length())),
+        SEARCH,
+        handler(Question.class, question -> search(own, question).thenApply(AuditCalls::json)));
   }
 
-  private CompletionStage<AuditStep> ask(Member member, Question question) {
-    return calls
-        .call(member, PATH, json(question), TIMEOUT)
-        .thenApply(answer -> StatusPage.parse(answer, AuditStep.class));
+  private static CompletionStage<AuditStep> search(AuditShelf own, Question question) {
+    var log = question.log();
+    return log == null
+        ? own.searchOwn(question.query(), question.from())
+        : own.search(log, question.query(), question.from());
+  }
+
+  private static <T> PeerHandler handler(
+      Class<T> type, Function<T, CompletionStage<byte[]>> answer) {
+    return call -> {
+      T question;
+      try {
+        question = StatusPage.parse(call.body(), type);
+      } catch (IllegalArgumentException malformed) {
+        return CompletableFuture.completedFuture(new Answer.Refused(400, "not a question"));
+      }
+      return answer.apply(question).thenApply(Answer.Whole::new);
+    };
+  }
+
+  /** All nodes by id. */
+  Map<String, AuditHolder> holders(AuditShelf own) {
+    var holders = new HashMap<String, AuditHolder>();
+    members.all().forEach(member -> holders.put(member.nodeId(), new Peer(member, calls)));
+    holders.put(members.self().nodeId(), own);
+    return holders;
+  }
+
+  AuditKeepers keepers() {
+    return new AuditKeepers(
+        members.all().stream().collect(Collectors.toMap(Member::nodeId, Member::zone)));
+  }
+
+  private record Peer(Member member, PeerCalls calls) implements AuditHolder {
+    @Override
+    public CompletionStage<List<HeldLog>> logs() {
+      return calls
+          .call(member, LOGS, new byte[0], TIMEOUT)
+          .thenApply(answer -> StatusPage.parse(answer, Logs.class).logs())
+          .exceptionallyCompose(
+              failure ->
+                  PeerException.hasStatus(failure, 404)
+                      ? CompletableFuture.completedStage(
+                          List.of(HeldLog.ofEarlierRelease(member.nodeId())))
+                      : CompletableFuture.failedStage(failure));
+    }
+
+    @Override
+    public CompletionStage<byte[]> read(String log, long file, long offset, int length) {
+      return calls.call(member, READ, json(new Part(log, file, offset, length)), TIMEOUT);
+    }
+
+    @Override
+    public CompletionStage<AuditStep> search(String log, AuditQuery query, String from) {
+      var question = new Question(query, from, log.equals(member.nodeId()) ? null : log);
+      return calls
+          .call(member, SEARCH, json(question), TIMEOUT)
+          .thenApply(answer -> StatusPage.parse(answer, AuditStep.class));
+    }
   }
 
   private static byte[] json(Object value) {
     return StatusPage.json(value).getBytes(StandardCharsets.UTF_8);
-  }
-
-  @Override
-  public CompletionStage<Answer> handle(Call call) {
-    Question question;
-    try {
-      question = StatusPage.parse(call.body(), Question.class);
-    } catch (IllegalArgumentException malformed) {
-      return CompletableFuture.completedFuture(new Answer.Refused(400, "not a question"));
-    }
-    return own.search(question.query(), question.from())
-        .thenApply(step -> new Answer.Whole(json(step)));
   }
 }

@@ -1,7 +1,7 @@
 package coffer.node.start;
 
-import coffer.audit.AuditHistory;
 import coffer.audit.AuditLog;
+import coffer.audit.AuditShelf;
 import coffer.audit.AuditVerification;
 import coffer.audit.AuditVerification.Report;
 import coffer.kms.rootkey.RootKey;
@@ -30,8 +30,8 @@ public final class AuditFolder {
     }
   }
 
-  static AuditHistory history(DataFolder folder) {
-    return new AuditHistory(AuditKeys.log(folder));
+  static AuditShelf shelf(DataFolder folder) {
+    return AuditShelf.ofWriter(folder.path(), folder.nodeId());
   }
 
   /**

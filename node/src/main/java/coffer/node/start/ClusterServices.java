@@ -1,6 +1,6 @@
 package coffer.node.start;
 
-import coffer.audit.AuditSource;
+import coffer.audit.AuditShelf;
 import coffer.node.backup.service.BackupService;
 import coffer.node.cluster.MembershipHandler;
 import coffer.node.cluster.health.NodeHealth;
@@ -36,7 +36,6 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -45,7 +44,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -301,15 +299,10 @@ final class ClusterServices implements AutoCloseable {
     return service;
   }
 
-  /**
-   * The audit logs of all nodes by node id.
-   *
-   * @param own this node's, in which others search too
-   */
-  Supplier<Map<String, AuditSource>> auditLogs(AuditSource own) {
-    var logs = new AuditCalls(own, members, peering.calls());
-    peering.server().register(AuditCalls.PATH, logs);
-    return logs::logs;
+  /** Lets the other nodes search and copy this node's audit logs, and returns the way to theirs. */
+  AuditCalls auditLogs(AuditShelf own) {
+    AuditCalls.handlers(own).forEach(peering.server()::register);
+    return new AuditCalls(members, peering.calls());
   }
 
   PeerEndpoint peering() {

@@ -1,7 +1,6 @@
 package coffer.node.start;
 
 import coffer.audit.AuditLog;
-import coffer.audit.AuditSource;
 import coffer.audit.AuditTrail;
 import coffer.http.Gateway;
 import coffer.http.KeyServiceGateway;
@@ -61,7 +60,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -131,6 +129,7 @@ final class KeyServices {
     StorageMetrics.register(metrics, base);
     NodeMetrics.register(metrics, HttpServer.traffic(base.system()));
     metrics.registerProcess();
+    var auditLogs = auditLogs(folder);
     audit = audit(folder, rootKey);
     index.events().onRefusedRow(new RefusedRowReports(metrics, audit, clock, settings.region()));
     traces = traces(folder);
@@ -196,7 +195,7 @@ final class KeyServices {
             kms,
             iam,
             audit,
-            trail(folder),
+            new AuditTrail(auditLogs::holders, settings.account()),
             metrics,
             clock,
             settings.region(),
@@ -298,12 +297,15 @@ final class KeyServices {
     }
   }
 
-  private AuditTrail trail(DataFolder folder) {
-    var own = AuditFolder.history(folder);
-    stopWith.accept("search in the audit log", own);
-    Map<String, AuditSource> alone = Map.of(folder.nodeId(), own);
-    return new AuditTrail(
-        base.others().map(others -> others.auditLogs(own)).orElse(() -> alone), settings.account());
+  private NodeAuditLogs auditLogs(DataFolder folder) {
+    var own = AuditFolder.shelf(folder);
+    var others = base.others().map(cluster -> cluster.auditLogs(own));
+    var logs = new NodeAuditLogs(folder.nodeId(), own, health::mirrorFolders, others, clock);
+    stopWith.accept("copies of audit logs", logs);
+    if (!base.index().isReadOnly()) {
+      logs.startCopying(base.workers());
+    }
+    return logs;
   }
 
   private Optional<Traces> traces(DataFolder folder) {
@@ -394,6 +396,7 @@ final class KeyServices {
         KEY_USES_INTERVAL,
         "last use of KMS keys",
         () -> kms.uses().store().toCompletableFuture().join());
+    housekeeping.every(Duration.ofMinutes(1), "count of anonymous calls", audit::countOmitted);
     tls.ifPresent(
         endpoint -> {
           var renewal =

@@ -12,6 +12,7 @@ import coffer.node.index.IndexNode;
 import coffer.node.storage.drive.DriveStatus;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -43,6 +44,9 @@ final class NodeBackups {
       RootKey rootKey,
       Optional<RootCredentials> kept,
       Optional<BackupService.Others> others) {
+    // It only reads, and its thread ends when it is idle.
+    var shelf = AuditFolder.shelf(folder);
+    var calls = others.map(cluster -> new AuditCalls(cluster.members(), cluster.calls()));
     return BackupService.start(
         new BackupService.Dependencies(
             folder.path(),
@@ -56,7 +60,11 @@ final class NodeBackups {
             () -> others.isEmpty() && hasMirror(base.disk().status()),
             rootKey,
             kept.map(RootCredentials::credentials),
-            others),
+            others,
+            () ->
+                calls
+                    .map(all -> all.holders(shelf))
+                    .orElseGet(() -> Map.of(folder.nodeId(), shelf))),
         base.hold());
   }
 

@@ -62,6 +62,7 @@ final class PlaceFilesTest {
             0,
             List.of(),
             null,
+            null,
             null);
     for (var table : tables) {
       place.write("tables/" + table, new byte[1]);

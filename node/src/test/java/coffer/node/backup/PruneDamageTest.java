@@ -94,6 +94,7 @@ final class PruneDamageTest {
             0,
             List.of(),
             null,
+            null,
             null)
         .write(place, digest -> "seal");
   }
@@ -190,7 +191,8 @@ final class PruneDamageTest {
             0,
             List.of(ONE),
             null,
-            all)
+            all,
+            null)
         .write(place, digest -> "seal");
 
     assertEquals("a", prune(1).lastSound());

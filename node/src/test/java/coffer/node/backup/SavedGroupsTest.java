@@ -39,6 +39,7 @@ final class SavedGroupsTest {
         0,
         List.of(),
         null,
+        null,
         null);
   }
 

@@ -88,6 +88,7 @@ public final class LostZoneSteps {
     browser.heading("without-a-zone").waitFor();
     browser.open("audit");
     browser.button("CreateUser").first().waitFor();
+    browser.see("The audit log cannot be searched");
   }
 
   private void seeCluster() throws Exception {

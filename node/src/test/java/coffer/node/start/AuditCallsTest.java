@@ -1,21 +1,24 @@
 package coffer.node.start;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.audit.AuditEvent;
-import coffer.audit.AuditHistory;
 import coffer.audit.AuditLog;
 import coffer.audit.AuditQuery;
 import coffer.audit.AuditQuery.Attribute;
 import coffer.audit.AuditQuery.AttributeKey;
+import coffer.audit.AuditShelf;
 import coffer.audit.AuditTrail;
 import coffer.logfile.Rotation;
 import coffer.node.peer.FakePeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
+import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler;
 import coffer.node.peer.PeerHandler.Answer;
 import coffer.node.peer.tls.NodeName;
+import coffer.worker.Workers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,8 +29,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,15 +40,19 @@ import org.junit.jupiter.api.io.TempDir;
 final class AuditCallsTest {
   private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
   private static final List<Member> NODES = List.of(member("n0"), member("n1"));
+  private static final List<String> ALL = List.of("9", "8", "7", "6", "5", "4", "3", "2", "1", "0");
 
   @TempDir private Path folder = Path.of("");
+  private final List<Member> members = new ArrayList<>(NODES);
+  private final Map<String, Map<String, PeerHandler>> handlers = new ConcurrentHashMap<>();
+  private final Workers workers = new Workers();
 
   private static Member member(String id) {
     return new Member(id, "zone1-az1", "127.0.0.1", 9100, id, Member.State.ACTIVE, "");
   }
 
   /** Every other second is in this node's log. */
-  private AuditHistory log(int node) throws Exception {
+  private AuditShelf log(int node) throws Exception {
     var log = Files.createDirectory(folder.resolve("n" + node)).resolve("audit.log");
     var never = new Rotation(Long.MAX_VALUE, Duration.ZERO, 0);
     try (var opened = new AuditLog(log, new byte[32], never, () -> START)) {
@@ -57,53 +66,71 @@ final class AuditCallsTest {
                 "requestParameters", Map.of("text", "\"quoted\"\nü")));
       }
     }
-    return new AuditHistory(log);
+    return AuditShelf.ofWriter(log.getParent(), "n" + node);
   }
 
-  private record SeenFrom(Member self) implements Members {
-    @Override
-    public List<Member> all() {
-      return NODES;
-    }
-  }
+  private record SeenFrom(Member self, List<Member> all) implements Members {}
 
   /** Calls that reach the handlers of other nodes without a network. */
-  private record Direct(Map<String, PeerHandler> handlers) implements FakePeerCalls {
+  private record Direct(Map<String, Map<String, PeerHandler>> nodes) implements FakePeerCalls {
     @Override
     public CompletionStage<byte[]> call(Member to, String path, byte[] body, Duration timeout) {
-      var handler = handlers.get(to.nodeId());
-      if (handler == null) {
+      var handlers = nodes.get(to.nodeId());
+      if (handlers == null) {
         return CompletableFuture.failedFuture(new IllegalStateException("down"));
       }
+      if (!handlers.containsKey(path)) {
+        return CompletableFuture.failedFuture(
+            new PeerException(PeerException.Kind.REFUSED, 404, "no such path"));
+      }
       var call = new PeerHandler.Call(new NodeName("c", "zone1-az1", "n0"), "", body);
-      return handler.handle(call).thenApply(answer -> ((Answer.Whole) answer).body());
+      return handlers.get(path).handle(call).thenApply(answer -> ((Answer.Whole) answer).body());
     }
   }
 
-  private static List<String> find(AuditCalls calls) {
+  private NodeAuditLogs first(AuditShelf own) {
+    var calls = new AuditCalls(new SeenFrom(NODES.getFirst(), members), new Direct(handlers));
+    return new NodeAuditLogs("n0", own, List::of, Optional.of(calls), () -> START.plusSeconds(50));
+  }
+
+  private static List<String> find(NodeAuditLogs logs) {
     var alice = List.of(new Attribute(AttributeKey.Username, "alice"));
     var query = new AuditQuery(Set.of("1", ""), alice, 0, START.getEpochSecond() + 100, 4);
-    var trail = new AuditTrail(calls::logs, "1");
+    var trail = new AuditTrail(logs::holders, "1");
     var ids = new ArrayList<String>();
     Optional<String> token = Optional.empty();
     do {
-      var page = trail.lookUp(query, token).toCompletableFuture().join();
-      page.events().stream().map(AuditEvent::id).forEach(ids::add);
+      var page =
+          trail.lookUp(query, token, false, START.plusSeconds(50)).toCompletableFuture().join();
+      page.events().forEach(event -> ids.add(event.name().isEmpty() ? event.id() : event.name()));
       token = page.token();
     } while (token.isPresent());
     return ids;
   }
 
   @Test
-  void eachNodeFindsTheEventsOfAll() throws Exception {
-    var handlers = new ConcurrentHashMap<String, PeerHandler>();
-    var peers = new Direct(handlers);
-    try (var own = log(0);
+  void eventsOfANodeAreFoundUnlessItIsSilentAndAfterItsRemoval() throws Exception {
+    try (var logs = first(log(0));
         var other = log(1)) {
-      var calls = new AuditCalls(own, new SeenFrom(NODES.getFirst()), peers);
-      assertEquals(List.of("8", "6", "4", "2", "0"), find(calls));
-      handlers.put("n1", new AuditCalls(other, new SeenFrom(NODES.getLast()), peers));
-      assertEquals(List.of("9", "8", "7", "6", "5", "4", "3", "2", "1", "0"), find(calls));
+      handlers.put("n1", AuditCalls.handlers(other));
+      assertEquals(ALL, find(logs));
+      workers.once("copy", logs::copy).runNow(Duration.ofSeconds(30));
+      handlers.clear();
+      var failed = assertThrows(CompletionException.class, () -> find(logs));
+      assertTrue(String.valueOf(failed.getMessage()).contains("node n1"));
+      members.removeLast();
+      assertEquals(
+          Stream.concat(Stream.of("AuditRecordsMissing"), ALL.stream()).toList(), find(logs));
+    }
+  }
+
+  @Test
+  void nodeOfAnEarlierReleaseIsSearched() throws Exception {
+    try (var logs = first(log(0));
+        var other = log(1)) {
+      handlers.put("n1", Map.of("/audit", AuditCalls.handlers(other).get("/audit")));
+      workers.once("copy", logs::copy).runNow(Duration.ofSeconds(30));
+      assertEquals(ALL, find(logs));
     }
   }
 }

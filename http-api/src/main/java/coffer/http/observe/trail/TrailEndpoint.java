@@ -2,6 +2,7 @@ package coffer.http.observe.trail;
 
 import coffer.audit.AuditBusyException;
 import coffer.audit.AuditEvent;
+import coffer.audit.AuditIncompleteException;
 import coffer.audit.AuditTrail;
 import coffer.audit.AuditTrail.Page;
 import coffer.http.auth.Authentication;
@@ -37,6 +38,10 @@ public final class TrailEndpoint {
   private static final String OPERATION = "LookupEvents";
   private static final String ACTION = "cloudtrail:" + OPERATION;
   private static final String SOURCE = "cloudtrail.amazonaws.com";
+
+  /** The header by which a client prefers events without those of a silent node to an error. */
+  private static final String PARTIAL = "x-coffer-partial-listing";
+
   private static final Set<String> SERVICES = Set.of("cloudtrail");
   private static final Logger LOG = LoggerFactory.getLogger(TrailEndpoint.class);
 
@@ -103,7 +108,7 @@ public final class TrailEndpoint {
                   .map(why -> new ErrorDetails(why.code().name(), why.text())));
           return refused == null
               ? JsonResponse.of(200, answer(found))
-              : JsonResponse.error(400, refused.code().name(), refused.text());
+              : JsonResponse.error(refused.status(), refused.code().name(), refused.text());
         });
   }
 
@@ -123,12 +128,8 @@ public final class TrailEndpoint {
     }
     var account = caller.account();
     var accounts = trail.isOperator(account) ? Set.of(account, "") : Set.of(account);
-    try {
-      return trail.lookUp(asked.query(accounts), asked.token());
-    } catch (IllegalArgumentException noToken) {
-      throw new TrailException(
-          Code.InvalidNextTokenException, "NextToken was not returned by LookupEvents.");
-    }
+    boolean partial = call.request().headers().first(PARTIAL).orElse("").equals("true");
+    return trail.lookUp(asked.query(accounts), asked.token(), partial, clock.instant());
   }
 
   private static TrailException refused(Throwable failure) {
@@ -137,6 +138,11 @@ public final class TrailEndpoint {
       case AuditBusyException busy ->
           new TrailException(
               Code.ThrottlingException, "Too many searches are waiting. Try again later.");
+      case AuditIncompleteException silent ->
+          new TrailException(Code.ServiceUnavailable, String.valueOf(silent.getMessage()));
+      case IllegalArgumentException noToken ->
+          new TrailException(
+              Code.InvalidNextTokenException, "NextToken was not returned by LookupEvents.");
       default -> throw new IllegalStateException("cannot search the audit log", failure);
     };
   }

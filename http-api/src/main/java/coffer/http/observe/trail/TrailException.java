@@ -15,6 +15,7 @@ final class TrailException extends RuntimeException {
     InvalidNextTokenException,
     InvalidTimeRangeException,
     SerializationException,
+    ServiceUnavailable,
     ThrottlingException,
     UnsupportedOperationException
   }
@@ -26,6 +27,10 @@ final class TrailException extends RuntimeException {
 
   Code code() {
     return code;
+  }
+
+  int status() {
+    return code == Code.ServiceUnavailable ? 503 : 400;
   }
 
   String text() {

@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param folder the data folder of the node that was asked, where a command on its machine can get
  *     the keys; null in backups of earlier releases
  * @param allMissing the {@link BlobList} of all such blobs; null if {@code missing} has them all
+ * @param auditLogs null in backups of earlier releases
  */
 public record Manifest(
     int version,
@@ -53,7 +54,8 @@ public record Manifest(
     long bytes,
     List<String> missing,
     @Nullable String folder,
-    @Nullable StoredFile allMissing) {
+    @Nullable StoredFile allMissing,
+    @Nullable List<SavedLog> auditLogs) {
   public static final int VERSION = 1;
 
   /** Of a backup with rows under earlier root keys, which earlier releases would leave out. */
@@ -88,6 +90,13 @@ public record Manifest(
       this(name, files, null);
     }
   }
+
+  /**
+   * An audit log.
+   *
+   * @param pieces of its files, in their order; each has the number of its file as its name
+   */
+  public record SavedLog(String id, List<StoredFile> pieces) {}
 
   /**
    * A file of a group.
@@ -220,7 +229,15 @@ public record Manifest(
         Optional.ofNullable(file.blobs).ifPresent(all::add);
       }
     }
+    all.addAll(auditPieces());
     return all;
+  }
+
+  /** The pieces of all audit logs. */
+  public List<StoredFile> auditPieces() {
+    return auditLogs == null
+        ? List.of()
+        : auditLogs.stream().flatMap(log -> log.pieces.stream()).toList();
   }
 
   /** A maker of seals: returns the HMAC of a text. */

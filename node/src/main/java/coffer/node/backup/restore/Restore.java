@@ -3,6 +3,7 @@ package coffer.node.backup.restore;
 import coffer.kms.rootkey.RootKey;
 import coffer.node.backup.HeldGarbage;
 import coffer.node.backup.NodeConnection;
+import coffer.node.backup.SavedAuditLogs;
 import coffer.node.backup.SavedGroups;
 import coffer.node.backup.format.BlobIds;
 import coffer.node.backup.format.Manifest;
@@ -162,7 +163,7 @@ public final class Restore {
           var scratch = Scratch.in(FrozenIndexes.folder(data, job))) {
         var restored =
             new Restore(new PlaceFiles(place, scratch), node, manifest, skipDamaged, progress)
-                .restore(targets, held, begun, about);
+                .restore(targets, held, begun, about, data);
         lock.requireHeld();
         node.call(new NodeCall.EndRestore());
         return restored;
@@ -249,7 +250,11 @@ public final class Restore {
    * @param begun the mark of an interrupted restore
    */
   private Result restore(
-      Map<String, String> targets, HeldGarbage held, Optional<Progress> begun, Description about)
+      Map<String, String> targets,
+      HeldGarbage held,
+      Optional<Progress> begun,
+      Description about,
+      Path data)
       throws IOException {
     try (var saved =
         new SavedGroups(files, node, skipDamaged ? Optional.of(progress) : Optional.empty())) {
@@ -265,6 +270,8 @@ public final class Restore {
           source.index.forEachBlob(blob -> source.blobs.add(blob.blobId()));
         }
         requireWhole();
+        SavedAuditLogs.restore(
+            manifest, files, node, data, skipDamaged ? Optional.of(progress) : Optional.empty());
         mark(begun.orElse(new Progress(manifest.id(), false)));
         if (about.storage() != null) {
           progress.accept("storing blobs as " + about.storage());

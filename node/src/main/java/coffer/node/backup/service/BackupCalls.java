@@ -1,5 +1,6 @@
 package coffer.node.backup.service;
 
+import coffer.audit.AuditSurvey;
 import coffer.kms.rootkey.Rotation;
 import coffer.kms.stage.StageFailure;
 import coffer.node.backup.format.Manifest;
@@ -150,6 +151,18 @@ final class BackupCalls {
           NodeCall.JSON.writeValueAsBytes(replace(damage));
       case NodeCall.ReportDamage damage ->
           passOn(received, forwarded, damage.job(), damage.group());
+      case NodeCall.ListAuditLogs() -> {
+        var survey = done(AuditSurvey.of(node.auditLogs().get()), "no answer");
+        yield NodeCall.JSON.writeValueAsBytes(
+            new NodeCall.AuditLogs(survey.best(), List.copyOf(survey.silent().keySet())));
+      }
+      case NodeCall.ReadAuditLog(var name, var log, var file, var offset, var length) -> {
+        var holder = node.auditLogs().get().get(name);
+        if (holder == null) {
+          throw new IOException("node " + name + " has left the cluster");
+        }
+        yield done(holder.read(log, file, offset, length), "node " + name + " did not answer");
+      }
       case NodeCall.Succeeded(var backup) -> {
         backup.save(node.index().keyRing());
         yield NOTHING;
@@ -302,7 +315,8 @@ final class BackupCalls {
         storage(search.view().map()),
         true,
         groups.otherGroups(),
-        node.servedFolders().get());
+        node.servedFolders().get(),
+        true);
   }
 
   /** How the blobs of general purpose buckets are stored. */

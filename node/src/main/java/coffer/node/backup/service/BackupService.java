@@ -1,5 +1,6 @@
 package coffer.node.backup.service;
 
+import coffer.audit.AuditHolder;
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.stage.Reason;
 import coffer.kms.stage.StageFailure;
@@ -28,6 +29,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -87,6 +89,7 @@ public final class BackupService implements PeerHandler, AutoCloseable {
    * @param mirrored whether another drive of a standalone node has a mirror of its index
    * @param credentials the root credentials, if Coffer made them
    * @param others the other nodes; empty for a standalone node
+   * @param auditLogs their holders by name
    */
   public record Dependencies(
       Path data,
@@ -100,7 +103,8 @@ public final class BackupService implements PeerHandler, AutoCloseable {
       BooleanSupplier mirrored,
       RootKey rootKey,
       Optional<Credentials> credentials,
-      Optional<Others> others) {
+      Optional<Others> others,
+      Supplier<Map<String, AuditHolder>> auditLogs) {
     String zone() {
       return settings.zone();
     }

@@ -1,5 +1,6 @@
 package coffer.node.backup.service;
 
+import coffer.audit.AuditSurvey;
 import coffer.node.index.LastBackup;
 import coffer.node.index.NewIds;
 import coffer.node.index.ObjectRestore.Target;
@@ -75,6 +76,20 @@ public sealed interface NodeCall {
     OTHER_REPLICA,
     NONE
   }
+
+  /** Asks for the {@link AuditLogs} of all nodes. */
+  record ListAuditLogs() implements NodeCall {}
+
+  /**
+   * The best copy of each audit log.
+   *
+   * @param silent the nodes that did not answer
+   */
+  record AuditLogs(List<AuditSurvey.Offer> logs, List<String> silent) {}
+
+  /** Reads a part of a file of an audit log. */
+  record ReadAuditLog(String holder, String log, long file, long offset, int length)
+      implements NodeCall {}
 
   /** Records that a backup has saved everything. */
   record Succeeded(LastBackup backup) implements NodeCall {}
@@ -208,6 +223,7 @@ public sealed interface NodeCall {
    * @param storage how it stores blobs, for example {@code 3 copies}; absent from earlier releases
    * @param otherGroups the ids of the scopes of the groups that are not named like them
    * @param servedFolders the file systems whose files no backup has, as they are named to people
+   * @param readsAuditLogs whether it knows {@link ListAuditLogs}; absent from earlier releases
    */
   record Description(
       String cluster,
@@ -225,7 +241,8 @@ public sealed interface NodeCall {
       @Nullable String storage,
       boolean checksIndex,
       Map<String, String> otherGroups,
-      List<String> servedFolders) {
+      List<String> servedFolders,
+      boolean readsAuditLogs) {
 
     public Description {
       // Earlier releases send none.

@@ -39,6 +39,7 @@ import coffer.node.storage.repair.LocalCopies;
 import coffer.node.storage.replica.ChunkCalls;
 import coffer.worker.Workers;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -315,5 +316,10 @@ public final class NodeHealth implements AutoCloseable {
   public void close() {
     survey.close();
     local.close();
+  }
+
+  /** The folders of a standalone node's current mirrors. Never blocks. */
+  public List<Path> mirrorFolders() {
+    return mirrors.map(all -> all.status().current()).orElse(List.of());
   }
 }
