@@ -22,8 +22,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
+import software.amazon.awssdk.core.SdkPlugin;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.kms.model.KmsException;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.Bucket;
 import software.amazon.awssdk.services.s3.model.CreateBucketRequest;
@@ -228,6 +231,17 @@ final class ZonesIT {
         assertArrayEquals(Bytes.of(6, 1_000), get(client, name, "small"));
         assertArrayEquals(Bytes.of(7, 3_000_000), get(client, name, "large"));
         assertEquals(3, client.listObjectsV2(b -> b.bucket(name)).keyCount());
+      }
+      try (var kms = cluster.kms(2, 1)) {
+        SdkPlugin once =
+            client ->
+                client.overrideConfiguration(o -> o.retryStrategy(AwsRetryStrategy.doNotRetry()));
+        var refusal =
+            assertThrows(
+                KmsException.class,
+                () -> kms.listKeys(b -> b.overrideConfiguration(o -> o.addPlugin(once))));
+        assertTrue(
+            String.valueOf(refusal.getMessage()).contains("cannot confirm"), refusal::toString);
       }
     } finally {
       cluster.signal(1, 1, "CONT");

@@ -84,7 +84,7 @@ public final class KmsEndpoint {
       if (body.length > BODY_BYTES_MAX) {
         throw new KmsException(Code.SerializationException, "The request is too large.");
       }
-      var name = target.startsWith(TARGET_PREFIX) ? target.substring(TARGET_PREFIX.length()) : "";
+      var name = isTarget(target) ? target.substring(TARGET_PREFIX.length()) : "";
       var operation =
           service
               .operation(name)
@@ -152,5 +152,10 @@ public final class KmsEndpoint {
   private static S3Response error(KmsException refusal) {
     var message = refusal.getMessage() == null ? "" : refusal.getMessage();
     return JsonResponse.error(refusal.httpStatus(), refusal.code().name(), message);
+  }
+
+  /** Whether the header {@code x-amz-target} names an operation of KMS. */
+  public static boolean isTarget(String target) {
+    return target.startsWith(TARGET_PREFIX);
   }
 }

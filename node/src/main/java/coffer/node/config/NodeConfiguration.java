@@ -1,6 +1,7 @@
 package coffer.node.config;
 
 import coffer.http.declared.Declarations;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -16,20 +17,26 @@ public final class NodeConfiguration {
 
   static final String SINGLE_NODE_ZONES = "single-node-zones";
 
+  static final String CUT_OFF_LIMIT = "cut-off-limit";
+  private static final Duration CUT_OFF_DEFAULT = Duration.ofHours(24);
+
   private final NodeSettings settings;
   private final EndpointSettings endpoint;
   private final Declarations declarations;
   private final boolean singleNodeZones;
+  private final Duration cutOffLimit;
 
   private NodeConfiguration(
       NodeSettings settings,
       EndpointSettings endpoint,
       Declarations declarations,
-      boolean singleNodeZones) {
+      boolean singleNodeZones,
+      Duration cutOffLimit) {
     this.settings = settings;
     this.endpoint = endpoint;
     this.declarations = declarations;
     this.singleNodeZones = singleNodeZones;
+    this.cutOffLimit = cutOffLimit;
   }
 
   /**
@@ -49,12 +56,27 @@ public final class NodeConfiguration {
         environment
             .setting(SINGLE_NODE_ZONES_VARIABLE)
             .map(Setting::flag)
-            .orElse(file.flag(SINGLE_NODE_ZONES)));
+            .orElse(file.flag(SINGLE_NODE_ZONES)),
+        file.find(CUT_OFF_LIMIT).map(NodeConfiguration::cutOffLimit).orElse(CUT_OFF_DEFAULT));
+  }
+
+  private static Duration cutOffLimit(Setting setting) {
+    var limit = setting.duration();
+    if (limit.toMinutes() < 1 || limit.compareTo(Duration.ofDays(3650)) > 0) {
+      throw setting.invalid("from 1m to 3650d");
+    }
+    return limit;
+  }
+
+  /** How long a node of a cluster serves by keys that the region has not confirmed. */
+  public Duration cutOffLimit() {
+    return cutOffLimit;
   }
 
   /** Returns these settings with the defaults of all newer ones. */
   public static NodeConfiguration of(NodeSettings settings) {
-    return new NodeConfiguration(settings, EndpointSettings.DEFAULT, Declarations.NONE, false);
+    return new NodeConfiguration(
+        settings, EndpointSettings.DEFAULT, Declarations.NONE, false, CUT_OFF_DEFAULT);
   }
 
   public NodeSettings settings() {
@@ -78,7 +100,7 @@ public final class NodeConfiguration {
 
   /** Replaces the {@link NodeSettings}, and keeps the newer settings. */
   public NodeConfiguration with(NodeSettings other) {
-    return new NodeConfiguration(other, endpoint, declarations, singleNodeZones);
+    return new NodeConfiguration(other, endpoint, declarations, singleNodeZones, cutOffLimit);
   }
 
   /**
@@ -93,7 +115,8 @@ public final class NodeConfiguration {
         settings,
         endpoint.with(new Exposure(false, exposure.monitoringIsPublic())),
         declarations,
-        singleNodeZones);
+        singleNodeZones,
+        cutOffLimit);
   }
 
   @Override
@@ -102,11 +125,12 @@ public final class NodeConfiguration {
         && settings.equals(that.settings)
         && endpoint.equals(that.endpoint)
         && declarations.equals(that.declarations)
-        && singleNodeZones == that.singleNodeZones;
+        && singleNodeZones == that.singleNodeZones
+        && cutOffLimit.equals(that.cutOffLimit);
   }
 
   @Override
   public int hashCode() {
-    return Objects.hash(settings, endpoint, declarations, singleNodeZones);
+    return Objects.hash(settings, endpoint, declarations, singleNodeZones, cutOffLimit);
   }
 }

@@ -59,6 +59,7 @@ final class SettingsFile {
           UpkeepSettings.KEPT_LOG,
           UpkeepSettings.MIN_REDUNDANCY,
           NodeConfiguration.SINGLE_NODE_ZONES,
+          NodeConfiguration.CUT_OFF_LIMIT,
           "strict-sessions",
           "new-buckets-unblocked",
           OWNERSHIP,

@@ -94,6 +94,7 @@ final class ClientServices {
 
   private final NodeSettings settings;
   private final EndpointSettings endpoint;
+  private final Duration cutOffLimit;
 
   /** The time that clients see, which in a lab may be ahead of the machine's. */
   private final Clock clock;
@@ -117,6 +118,7 @@ final class ClientServices {
       BiConsumer<String, AutoCloseable> stopWith) {
     this.settings = configuration.settings();
     this.endpoint = configuration.endpoint();
+    cutOffLimit = configuration.cutOffLimit();
     this.clock = base.time().lead().over(clock);
     this.machineClock = clock;
     this.base = base;
@@ -167,7 +169,8 @@ final class ClientServices {
             stopWith,
             folder,
             rootKey,
-            rootCredentials);
+            rootCredentials,
+            cutOffLimit);
     var digests = new OwnSettingDigests(settings, endpoint, rootKey);
     health.watchSettings(
         () -> digests.with(keys.generatedRootCredentials().orElse(rootCredentials)));

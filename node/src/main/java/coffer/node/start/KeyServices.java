@@ -42,6 +42,7 @@ import coffer.node.index.FeatureCheck;
 import coffer.node.object.lifecycle.LockedObjectKeys;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.tls.EndpointTls;
+import coffer.node.runtime.clock.CutOffTime;
 import coffer.node.runtime.clock.Intervals;
 import coffer.node.start.trace.TraceSwitch;
 import coffer.node.start.trace.Traces;
@@ -87,7 +88,7 @@ final class KeyServices {
   private final NodeSettings settings;
   private final Clock clock;
   private final NodeComponents base;
-  private final NodeHealth health;
+  private final NodeKeys keys;
   private final BiConsumer<String, AutoCloseable> stopWith;
   private final SecureRandom random = new SecureRandom();
   private final Metrics metrics = new Metrics();
@@ -115,21 +116,33 @@ final class KeyServices {
       BiConsumer<String, AutoCloseable> stopWith,
       DataFolder folder,
       RootKey rootKey,
-      Credentials rootCredentials) {
+      Credentials rootCredentials,
+      Duration cutOffLimit) {
     this.settings = settings;
     this.clock = clock;
     this.base = base;
-    this.health = health;
+    keys =
+        new NodeKeys(
+            health,
+            base.others()
+                .map(
+                    _ ->
+                        new CutOffTime(
+                            folder.path(),
+                            cutOffLimit,
+                            health::keysConfirmedNanos,
+                            Clock.systemUTC())));
     this.stopWith = stopWith;
     var index = base.index();
     // A node whose log has failed may still reach a leader.
-    BooleanSupplier ready = () -> started.getAsBoolean() && index.writable() && health.ready();
+    BooleanSupplier ready =
+        () -> started.getAsBoolean() && index.writable() && health.ready() && !keys.expired();
     HealthMetrics.register(metrics, health, ready);
     NodeMetrics.register(metrics, base);
     StorageMetrics.register(metrics, base);
     NodeMetrics.register(metrics, HttpServer.traffic(base.system()));
     metrics.registerProcess();
-    var auditLogs = auditLogs(folder);
+    var auditLogs = auditLogs(folder, health);
     audit = audit(folder, rootKey);
     index.events().onRefusedRow(new RefusedRowReports(metrics, audit, clock, settings.region()));
     traces = traces(folder);
@@ -297,7 +310,7 @@ final class KeyServices {
     }
   }
 
-  private NodeAuditLogs auditLogs(DataFolder folder) {
+  private NodeAuditLogs auditLogs(DataFolder folder, NodeHealth health) {
     var own = AuditFolder.shelf(folder);
     var others = base.others().map(cluster -> cluster.auditLogs(own));
     var logs = new NodeAuditLogs(folder.nodeId(), own, health::mirrorFolders, others, clock);
@@ -374,6 +387,9 @@ final class KeyServices {
     var index = base.index().index();
     var deadlines = kms.deadlines();
     var importExpiry = kms.importExpiry();
+    keys.cutOff()
+        .ifPresent(
+            time -> housekeeping.every(CutOffTime.TICK, "contact with the region", time::tick));
     housekeeping.every(
         DEADLINES_INTERVAL,
         "key rotation and deletion",
@@ -452,7 +468,7 @@ final class KeyServices {
     var gate =
         new RevocationGate(
             base.index().isReadOnly() ? new ReadOnlyGate(handler, metrics, clock)::handle : handler,
-            health::keysCatchingUp,
+            keys,
             metrics,
             clock,
             base.system().executionContext());

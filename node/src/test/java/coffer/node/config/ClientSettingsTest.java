@@ -63,6 +63,7 @@ final class ClientSettingsTest {
           region-aliases = ["eu-*"]             | region-aliases = eu-*: expected the name
           drain.delay = 5                       | drain.delay = 5: expected a unit
           drain.timeout = 25h                   | drain.timeout = 25h: expected at most 24h
+          cut-off-limit = 30s                   | cut-off-limit = 30s: expected from 1m to 3650d
           drain.timeot = 5s                     | unknown setting drain.timeot
           tls-key-file = a.pem                  | must be set together
           tls = false, tls-key-file = a, tls-certificate-file = a | tls = false: expected true

@@ -51,6 +51,8 @@ final class SharedSettingsTest {
           "buckets kms-keys queues",
           "a node without it refuses the bucket, and names the setting",
           "single-node-zones",
+          "zones may differ in how long they serve alone",
+          "cut-off-limit",
           "it describes the machine",
           "data drives zone file-systems index-cache kept-log-size",
           "it describes how clients reach this node",

@@ -4,6 +4,7 @@ import coffer.node.cluster.status.KeyChange;
 import java.time.Duration;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A change is forgotten when no node that has it has heard from the region's leader for {@link
  * #AGE_MAX}. Nobody could catch up then, and a zone that is cut off must go on serving.
+ *
+ * <p>The keys are <em>confirmed</em> as of the time when a node last heard from the leader, if this
+ * node has the latest change that the other knew then.
  */
 final class KeyFreshness {
   /** Longer than an election. */
@@ -29,6 +33,12 @@ final class KeyFreshness {
 
   /** After a start, or a pause this long, requests wait at most this long for word from others. */
   static final Duration UNINFORMED_MAX = Duration.ofSeconds(3);
+
+  /** How long a confirmation holds: as long as it can take to replace a leader that has stalled. */
+  static final Duration CONFIRMED_FOR = Duration.ofSeconds(15);
+
+  /** So long after a start, a pause or the last confirmation, requests still wait for the next. */
+  static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private final LongSupplier applied;
   private final LongSupplier nanoTime;
@@ -40,11 +50,13 @@ final class KeyFreshness {
   private volatile long tickNanos;
   private volatile boolean informed;
   private volatile boolean stuck;
+  private volatile OptionalLong confirmedNanos = OptionalLong.empty();
 
   // Guarded by this.
   private final NavigableMap<Long, Long> confirmedNanosByIndex = new TreeMap<>();
   private long wokeNanos;
   private @Nullable Wait lastWait;
+  private CompletableFuture<Boolean> confirmation = CompletableFuture.completedFuture(false);
 
   private record Wait(long index, CompletableFuture<Boolean> fresh) {}
 
@@ -77,6 +89,11 @@ final class KeyFreshness {
   }
 
   private void expire() {
+    for (long confirmed : confirmedNanosByIndex.headMap(applied.getAsLong(), true).values()) {
+      if (confirmedNanos.isEmpty() || confirmed - confirmedNanos.getAsLong() > 0) {
+        confirmedNanos = OptionalLong.of(confirmed);
+      }
+    }
     confirmedNanosByIndex.values().removeIf(confirmed -> hasPassed(AGE_MAX, confirmed));
     requiredIndex = confirmedNanosByIndex.isEmpty() ? 0 : confirmedNanosByIndex.lastKey();
   }
@@ -113,6 +130,45 @@ final class KeyFreshness {
   /** Whether requests are refused at once. */
   boolean isOutdated() {
     return stuck && applied.getAsLong() < requiredIndex;
+  }
+
+  /** The last confirmation since the start, by the monotonic clock. */
+  OptionalLong confirmedNanos() {
+    return confirmedNanos;
+  }
+
+  /** Whether the last confirmation still holds. */
+  boolean isConfirmed() {
+    return isConfirmedWithin(CONFIRMED_FOR);
+  }
+
+  private boolean isConfirmedWithin(Duration span) {
+    var last = confirmedNanos;
+    return last.isPresent() && !hasPassed(span, last.getAsLong());
+  }
+
+  /** Completes with true at the next confirmation, or with false to refuse. */
+  synchronized CompletionStage<Boolean> awaitConfirmed() {
+    if (confirmation.isDone()) {
+      confirmation = new CompletableFuture<>();
+      pollConfirmation(confirmation, nanoTime.getAsLong());
+    }
+    return confirmation;
+  }
+
+  private synchronized boolean hasJustWoken() {
+    return !hasPassed(PATIENCE, wokeNanos) || hasPassed(UNINFORMED_MAX, tickNanos);
+  }
+
+  private void pollConfirmation(CompletableFuture<Boolean> confirmed, long begunNanos) {
+    if (isConfirmed()) {
+      confirmed.complete(true);
+    } else if (hasPassed(ReplicaLag.LAG_MAX, begunNanos)
+        || !(hasJustWoken() || isConfirmedWithin(PATIENCE))) {
+      confirmed.complete(false);
+    } else {
+      afterPause.execute(() -> pollConfirmation(confirmed, begunNanos));
+    }
   }
 
   private boolean isInformed() {

@@ -43,6 +43,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
@@ -271,6 +273,25 @@ public final class NodeHealth implements AutoCloseable {
     return survey instanceof PeerSurvey cluster && !cluster.keys().isFresh()
         ? Optional.of(cluster.keys().awaitFresh())
         : Optional.empty();
+  }
+
+  /** Whether the region has confirmed this node's keys in the last seconds. */
+  public boolean keysConfirmed() {
+    return !(survey instanceof PeerSurvey cluster) || cluster.keys().isConfirmed();
+  }
+
+  /** The wait for {@link #keysConfirmed}, which ends with false if requests must be refused. */
+  public CompletionStage<Boolean> awaitKeysConfirmed() {
+    return survey instanceof PeerSurvey cluster
+        ? cluster.keys().awaitConfirmed()
+        : CompletableFuture.completedStage(true);
+  }
+
+  /** The last such confirmation in a cluster since the start, by {@link System#nanoTime}. */
+  public OptionalLong keysConfirmedNanos() {
+    return survey instanceof PeerSurvey cluster
+        ? cluster.keys().confirmedNanos()
+        : OptionalLong.empty();
   }
 
   /** Number of other nodes that are not down. */

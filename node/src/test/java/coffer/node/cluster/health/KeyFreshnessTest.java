@@ -113,4 +113,45 @@ final class KeyFreshnessTest {
     assertTrue(waiting.resultNow());
     assertTrue(keys.isFresh());
   }
+
+  @Test
+  void electionFailsNoCallButALastingSilenceDoes() {
+    pass(60, () -> hear(10));
+    pass(14, () -> {});
+    assertTrue(keys.isConfirmed());
+    pass(2, () -> {});
+    assertFalse(keys.isConfirmed());
+    var waiting = keys.awaitConfirmed().toCompletableFuture();
+    pass(8, () -> {});
+    pass(1, () -> hear(10));
+    assertTrue(waiting.resultNow());
+
+    pass(30, () -> {});
+    assertFalse(keys.awaitConfirmed().toCompletableFuture().resultNow());
+  }
+
+  @Test
+  void neitherAStartNorAChangeThatIsLackingConfirmsTheKeys() {
+    var waiting = keys.awaitConfirmed().toCompletableFuture();
+    assertFalse(waiting.isDone());
+    pass(10, () -> hear(11));
+    assertFalse(waiting.resultNow());
+    pass(1, () -> applied = 11);
+    assertTrue(keys.isConfirmed());
+  }
+
+  @Test
+  void nodesOfACutOffZoneDoNotConfirmEachOther() {
+    var neighbour = new KeyFreshness(() -> 10, () -> now, polls::add);
+    neighbour.learn(new KeyChange(10, 0));
+    Runnable exchange =
+        () -> {
+          neighbour.latest().ifPresent(keys::learn);
+          keys.latest().ifPresent(neighbour::learn);
+        };
+    pass(1, exchange);
+    assertTrue(keys.isConfirmed());
+    pass(14, exchange);
+    assertFalse(keys.isConfirmed());
+  }
 }
