@@ -219,6 +219,7 @@ def isolate(parent: Path | None) -> Path:
     os.environ["AWS_ACCESS_KEY_ID"] = os.environ["COFFER_ROOT_ACCESS_KEY_ID"] = "benchaccesskey01"
     os.environ["AWS_SECRET_ACCESS_KEY"] = os.environ["COFFER_ROOT_SECRET_ACCESS_KEY"] = secrets.token_hex(16)
     os.environ["COFFER_SINGLE_NODE_ZONES"] = "true"
+    os.environ["COFFER_SIMULATED_ZONES"] = "true"
     if parent:
         parent.mkdir(parents=True, exist_ok=True)
     folder = Path(tempfile.mkdtemp(prefix=PROGRAM + "-", dir=parent)).resolve()

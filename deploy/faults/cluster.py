@@ -30,6 +30,7 @@ def prepare_environment() -> None:
     os.environ.setdefault("COFFER_JAVA_OPTS", JAVA_OPTIONS)
     os.environ.update(COFFER_BUILD="never", COFFER_ROOT_ACCESS_KEY_ID=ROOT.id, COFFER_ROOT_SECRET_ACCESS_KEY=ROOT.secret)
     os.environ["COFFER_SINGLE_NODE_ZONES"] = "true"
+    os.environ["COFFER_SIMULATED_ZONES"] = "true"
 
 
 class Node(Client):

@@ -55,7 +55,7 @@ final class NodeHost {
       var configuration =
           NodeConfiguration.of(
               NodeOptions.parse(options.toArray(String[]::new)),
-              Map.of("COFFER_SINGLE_NODE_ZONES", "true"));
+              Map.of("COFFER_SINGLE_NODE_ZONES", "true", "COFFER_SIMULATED_ZONES", "true"));
       FolderRestore.requireWhole(configuration.settings().data());
       var supervisor = new NodeSupervisor(configuration, Clock.systemUTC());
       supervisor.start();

@@ -1,9 +1,11 @@
 package coffer.clients;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.StartException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +51,8 @@ final class FirstClusterNodeIT {
       throws Exception {
     var old = DirectoryBuckets.name("old");
     var data = folder.resolve("data");
-    var byDefault = Map.of("COFFER_SINGLE_NODE_ZONES", "", "COFFER_BUCKETS", old);
+    var byDefault =
+        Map.of("COFFER_SINGLE_NODE_ZONES", "", "COFFER_SIMULATED_ZONES", "", "COFFER_BUCKETS", old);
     // Closing it would delete the folder.
     StartedServer.embeddedIn(data, byDefault).stop();
     var declared =
@@ -64,6 +67,8 @@ final class FirstClusterNodeIT {
                 "--cluster-host=127.0.0.1",
                 "--cluster-port=" + FreePorts.inARow(3));
         var s3 = node.s3()) {
+      var folderDrive = StatusPage.ask(node.endpoint()).nodes().getFirst().drives().getFirst();
+      assertNotNull(folderDrive.machine(), "without simulated zones, nodes compare their machines");
       var refusal = assertThrows(S3Exception.class, () -> DirectoryBuckets.create(s3, "new"));
       assertEquals("InvalidRequest", refusal.awsErrorDetails().errorCode());
       assertTrue(refusal.getMessage().contains("single-node-zones = true"), refusal.getMessage());

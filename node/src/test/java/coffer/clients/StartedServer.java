@@ -179,6 +179,7 @@ final class StartedServer implements AutoCloseable {
     variables.putIfAbsent("COFFER_ROOT_ACCESS_KEY_ID", ACCESS_KEY);
     variables.putIfAbsent("COFFER_ROOT_SECRET_ACCESS_KEY", SECRET);
     variables.putIfAbsent("COFFER_SINGLE_NODE_ZONES", "true");
+    variables.putIfAbsent("COFFER_SIMULATED_ZONES", "true");
     return variables;
   }
 

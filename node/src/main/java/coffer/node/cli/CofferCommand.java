@@ -35,6 +35,8 @@ import picocli.CommandLine.Command;
       "  COFFER_SINGLE_NODE_ZONES",
       "                       true allows directory buckets in a zone that has one node of a"
           + " cluster",
+      "  COFFER_SIMULATED_ZONES",
+      "                       true counts nodes on one machine as if each had its own",
       "  COFFER_DRAIN_DELAY, COFFER_DRAIN_TIMEOUT",
       "                       how long a stopping node accepts, then finishes requests (0s, 10s)",
       "  COFFER_JOIN_TOKEN    same as --token, but not visible in the process list",

@@ -32,6 +32,7 @@ record Environment(Map<String, String> variables) {
           DriveFolders.VARIABLE,
           DeclarationSettings.VARIABLE,
           NodeConfiguration.SINGLE_NODE_ZONES_VARIABLE,
+          NodeConfiguration.SIMULATED_ZONES_VARIABLE,
           DrainSettings.DELAY_VARIABLE,
           DrainSettings.TIMEOUT_VARIABLE,
           "COFFER_JOIN_TOKEN",

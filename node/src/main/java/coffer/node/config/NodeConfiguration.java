@@ -16,6 +16,8 @@ public final class NodeConfiguration {
   static final String SINGLE_NODE_ZONES_VARIABLE = "COFFER_SINGLE_NODE_ZONES";
 
   static final String SINGLE_NODE_ZONES = "single-node-zones";
+  static final String SIMULATED_ZONES_VARIABLE = "COFFER_SIMULATED_ZONES";
+  static final String SIMULATED_ZONES = "simulated-zones";
 
   static final String CUT_OFF_LIMIT = "cut-off-limit";
   private static final Duration CUT_OFF_DEFAULT = Duration.ofHours(24);
@@ -24,6 +26,7 @@ public final class NodeConfiguration {
   private final EndpointSettings endpoint;
   private final Declarations declarations;
   private final boolean singleNodeZones;
+  private final boolean simulatedZones;
   private final Duration cutOffLimit;
 
   private NodeConfiguration(
@@ -31,11 +34,13 @@ public final class NodeConfiguration {
       EndpointSettings endpoint,
       Declarations declarations,
       boolean singleNodeZones,
+      boolean simulatedZones,
       Duration cutOffLimit) {
     this.settings = settings;
     this.endpoint = endpoint;
     this.declarations = declarations;
     this.singleNodeZones = singleNodeZones;
+    this.simulatedZones = simulatedZones;
     this.cutOffLimit = cutOffLimit;
   }
 
@@ -57,6 +62,10 @@ public final class NodeConfiguration {
             .setting(SINGLE_NODE_ZONES_VARIABLE)
             .map(Setting::flag)
             .orElse(file.flag(SINGLE_NODE_ZONES)),
+        environment
+            .setting(SIMULATED_ZONES_VARIABLE)
+            .map(Setting::flag)
+            .orElse(file.flag(SIMULATED_ZONES)),
         file.find(CUT_OFF_LIMIT).map(NodeConfiguration::cutOffLimit).orElse(CUT_OFF_DEFAULT));
   }
 
@@ -76,7 +85,7 @@ public final class NodeConfiguration {
   /** Returns these settings with the defaults of all newer ones. */
   public static NodeConfiguration of(NodeSettings settings) {
     return new NodeConfiguration(
-        settings, EndpointSettings.DEFAULT, Declarations.NONE, false, CUT_OFF_DEFAULT);
+        settings, EndpointSettings.DEFAULT, Declarations.NONE, false, false, CUT_OFF_DEFAULT);
   }
 
   public NodeSettings settings() {
@@ -98,9 +107,15 @@ public final class NodeConfiguration {
     return singleNodeZones;
   }
 
+  /** Whether the fault tolerance takes this node for a machine with disks of its own. */
+  public boolean simulatedZones() {
+    return simulatedZones;
+  }
+
   /** Replaces the {@link NodeSettings}, and keeps the newer settings. */
   public NodeConfiguration with(NodeSettings other) {
-    return new NodeConfiguration(other, endpoint, declarations, singleNodeZones, cutOffLimit);
+    return new NodeConfiguration(
+        other, endpoint, declarations, singleNodeZones, simulatedZones, cutOffLimit);
   }
 
   /**
@@ -116,6 +131,7 @@ public final class NodeConfiguration {
         endpoint.with(new Exposure(false, exposure.monitoringIsPublic())),
         declarations,
         singleNodeZones,
+        simulatedZones,
         cutOffLimit);
   }
 
@@ -126,11 +142,13 @@ public final class NodeConfiguration {
         && endpoint.equals(that.endpoint)
         && declarations.equals(that.declarations)
         && singleNodeZones == that.singleNodeZones
+        && simulatedZones == that.simulatedZones
         && cutOffLimit.equals(that.cutOffLimit);
   }
 
   @Override
   public int hashCode() {
-    return Objects.hash(settings, endpoint, declarations, singleNodeZones, cutOffLimit);
+    return Objects.hash(
+        settings, endpoint, declarations, singleNodeZones, simulatedZones, cutOffLimit);
   }
 }

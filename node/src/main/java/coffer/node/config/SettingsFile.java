@@ -60,6 +60,7 @@ final class SettingsFile {
           UpkeepSettings.MIN_REDUNDANCY,
           NodeConfiguration.SINGLE_NODE_ZONES,
           NodeConfiguration.CUT_OFF_LIMIT,
+          NodeConfiguration.SIMULATED_ZONES,
           "strict-sessions",
           "new-buckets-unblocked",
           OWNERSHIP,

@@ -102,6 +102,7 @@ final class ClientServices {
   private final Clock machineClock;
   private final NodeComponents base;
   private final Pacing pacing;
+  private final boolean simulatedZones;
   private final BooleanSupplier ready;
   private final BiConsumer<String, AutoCloseable> stopWith;
   private final NodeDeclarations declarations;
@@ -123,6 +124,7 @@ final class ClientServices {
     this.machineClock = clock;
     this.base = base;
     this.pacing = pacing;
+    this.simulatedZones = configuration.simulatedZones();
     base.index().singleNodeZones().allow(configuration.singleNodeZones());
     this.declarations =
         new NodeDeclarations(configuration.declarations(), base, settings.zone(), this::zones);
@@ -151,6 +153,7 @@ final class ClientServices {
     var events = new NodeEvents(base, folder.path(), stopWith);
     var load = HttpServer.loadControl(base.system());
     var health = health(folder, quarantine, mirrors);
+    health.simulateZones(simulatedZones);
     health.watchBacklogs(events::backlogs);
     health.watchPause(events.pause()::isInForce);
     health.watchTrust(() -> NodeAuthority.health(base, machineClock));

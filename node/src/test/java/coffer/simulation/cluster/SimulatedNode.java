@@ -52,6 +52,8 @@ public final class SimulatedNode {
           ROOT_KEY_ID,
           "COFFER_ROOT_SECRET_ACCESS_KEY",
           ROOT_SECRET,
+          "COFFER_SIMULATED_ZONES",
+          "true",
           "COFFER_SINGLE_NODE_ZONES",
           "true");
   private static final Logger LOG = LoggerFactory.getLogger(SimulatedNode.class);

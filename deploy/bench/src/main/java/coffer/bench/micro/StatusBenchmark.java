@@ -173,7 +173,8 @@ public class StatusBenchmark {
         0,
         name,
         false,
-        1);
+        1,
+        null);
   }
 
   @Benchmark

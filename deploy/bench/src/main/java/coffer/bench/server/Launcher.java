@@ -37,6 +37,7 @@ public record Launcher(Path command, Credentials root) {
     builder.environment().put("COFFER_ROOT_ACCESS_KEY_ID", root.accessKeyId());
     builder.environment().put("COFFER_ROOT_SECRET_ACCESS_KEY", root.secret());
     builder.environment().put("COFFER_SINGLE_NODE_ZONES", "true");
+    builder.environment().put("COFFER_SIMULATED_ZONES", "true");
     return builder;
   }
 }

@@ -37,6 +37,7 @@ final class NodeProcesses implements AutoCloseable {
     this.environment.putAll(LAUNCHERS);
     // All nodes share one machine, and a lab has one in each zone unless it is asked for more.
     this.environment.put("COFFER_SINGLE_NODE_ZONES", "true");
+    this.environment.put("COFFER_SIMULATED_ZONES", "true");
     this.environment.putAll(environment);
   }
 

@@ -82,6 +82,10 @@ final class LocalHealth implements AutoCloseable {
     source = new ClusterStatusSource(members, index, disk, parts.time(), settings.rootKey());
   }
 
+  void simulateZones(boolean declared) {
+    source.simulateZones(declared);
+  }
+
   /** Starts scrubbing, with the least pause between two scrubs. */
   void start(Duration scrubPause) {
 

@@ -167,6 +167,11 @@ public final class NodeHealth implements AutoCloseable {
     survey.start();
   }
 
+  /** As {@link coffer.node.cluster.status.ClusterStatusSource#simulateZones}. */
+  public void simulateZones(boolean declared) {
+    local.simulateZones(declared);
+  }
+
   /** Adds this node's overload to its reports from now on; the source must not block. */
   public void watchOverload(Supplier<Optional<OverloadReport>> source) {
     local.watchOverload(source);

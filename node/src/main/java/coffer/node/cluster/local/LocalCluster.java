@@ -228,6 +228,7 @@ public final class LocalCluster {
     var builder = new ProcessBuilder(LocalJvm.command(words, layout.zones() * layout.nodes()));
     // All nodes share one machine, so a second one in a zone would protect nothing.
     builder.environment().putIfAbsent("COFFER_SINGLE_NODE_ZONES", "true");
+    builder.environment().putIfAbsent("COFFER_SIMULATED_ZONES", "true");
     joining.ifPresent(join -> builder.environment().put("COFFER_JOIN_TOKEN", join.token().token()));
     builder.redirectErrorStream(true);
     builder.redirectOutput(ProcessBuilder.Redirect.appendTo(node.log().toFile()));

@@ -23,6 +23,7 @@ public final class ClusterStatusSource {
   private final Drives drives;
   private final NodeClock time;
   private final RootKeySource rootKey;
+  private volatile boolean simulated;
 
   /**
    * The state of this node's blobs; see {@link NodeStatus}.
@@ -42,6 +43,11 @@ public final class ClusterStatusSource {
     this.rootKey = rootKey;
   }
 
+  /** Applies the setting {@code simulated-zones}: the reports then name no machine. */
+  public void simulateZones(boolean declared) {
+    simulated = declared;
+  }
+
   /**
    * This node's report, with the parts that its health adds. May wait for locks.
    *
@@ -57,6 +63,8 @@ public final class ClusterStatusSource {
       Optional<OverloadReport> overload,
       @Nullable PeerView peerView) {
     var disks = drives.status();
+    // Containers share the id of a boot, and machines that were cloned from one image do not.
+    var machine = simulated ? Optional.<String>empty() : Optional.of(Long.toString(time.boot()));
     var crowding = drives.piecesOfOneBlob();
     return new NodeStatus(
         members.self().nodeId(),
@@ -74,7 +82,7 @@ public final class ClusterStatusSource {
         background,
         LevelStatus.of(index.level().levels()),
         disks.stream()
-            .map(drive -> DriveReport.of(drive, crowding.getOrDefault(drive.id(), 1)))
+            .map(drive -> DriveReport.of(drive, crowding.getOrDefault(drive.id(), 1), machine))
             .toList(),
         unheard.stream().sorted().toList(),
         overload.orElse(null),

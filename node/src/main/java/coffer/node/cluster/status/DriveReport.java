@@ -3,7 +3,10 @@ package coffer.node.cluster.status;
 import coffer.node.storage.disk.FreeSpace;
 import coffer.node.storage.drive.DriveStatus;
 import coffer.node.storage.drive.DriveStatus.State;
+import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,9 +20,12 @@ import org.jspecify.annotations.Nullable;
  * @param stuck whether its drain cannot go on
  * @param bytes the size of its file system, also while it is out of service; 0 if never seen
  * @param errors I/O errors since the node started
- * @param fileSystem the same text for folders on one file system of a node; null if unknown
+ * @param fileSystem the same text for folders on one file system, also among nodes that name their
+ *     machine; null if unknown
  * @param outOfInodes whether that is why it is full
  * @param piecesOfOneBlob the most pieces of one blob that it is known to hold; at least 1
+ * @param machine the same text for all nodes under one running kernel; null from earlier releases,
+ *     and in simulated zones
  */
 public record DriveReport(
     String id,
@@ -35,7 +41,8 @@ public record DriveReport(
     long errors,
     @Nullable String fileSystem,
     boolean outOfInodes,
-    int piecesOfOneBlob) {
+    int piecesOfOneBlob,
+    @Nullable String machine) {
   /** The name of the data folder's drive. All other names are absolute paths. */
   public static final String DATA_FOLDER = DriveStatus.DATA_FOLDER;
 
@@ -48,6 +55,12 @@ public record DriveReport(
   }
 
   static DriveReport of(DriveStatus drive, int piecesOfOneBlob) {
+    return of(drive, piecesOfOneBlob, Optional.empty());
+  }
+
+  static DriveReport of(DriveStatus drive, int piecesOfOneBlob, Optional<String> machine) {
+    // The name of a device means something only on its machine.
+    var place = drive.isOnNetwork() ? "" : machine.orElse("");
     return new DriveReport(
         drive.id(),
         drive.dataFolder() ? DATA_FOLDER : drive.path().toString(),
@@ -60,9 +73,20 @@ public record DriveReport(
         drive.pieces(),
         drive.storedBytes(),
         drive.errors(),
-        drive.fileSystem().isEmpty() ? null : Integer.toHexString(drive.fileSystem().hashCode()),
+        drive.fileSystem().isEmpty() ? null : digest(place + " " + drive.fileSystem()),
         drive.reason().equals(DriveStatus.NO_INODES),
-        piecesOfOneBlob);
+        piecesOfOneBlob,
+        machine.map(DriveReport::digest).orElse(null));
+  }
+
+  private static String digest(String name) {
+    var bytes = name.getBytes(StandardCharsets.UTF_8);
+    return Long.toHexString(UUID.nameUUIDFromBytes(bytes).getMostSignificantBits());
+  }
+
+  /** The file system, if that can be compared with those of other nodes. */
+  @Nullable String commonFileSystem() {
+    return machine == null ? null : fileSystem;
   }
 
   public boolean is(State asked) {

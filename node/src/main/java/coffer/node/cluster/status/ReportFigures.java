@@ -112,7 +112,8 @@ final class ReportFigures {
               drive.errors(),
               drive.fileSystem(),
               drive.outOfInodes(),
-              drive.piecesOfOneBlob()));
+              drive.piecesOfOneBlob(),
+              drive.machine()));
     }
     return replaced;
   }

@@ -64,7 +64,13 @@ final class ScopeTolerance {
     var stored = counted.orElse(Margin.UNLIMITED);
     var target =
         own.mirrors().map(mirrors -> standalone(stored, mirrors)).orElseGet(() -> cluster(stored));
-    var now = limits.stream().map(Limit::most).reduce(target, Tolerance::and);
+    var apart = limits.stream().map(Limit::most).reduce(target, Tolerance::and);
+    var shared = new SharedHardware(scope.among(reports.members()), reports);
+    var now = shared.lower(apart);
+    if (!now.equals(apart)) {
+      limits.add(new Limit(now, shared.reason()));
+    }
+
     var limit =
         limits.stream()
             .filter(one -> !one.most.reaches(target))

@@ -78,6 +78,10 @@ public record StopCheck(ClusterStatus status, boolean directoryBuckets) {
     if (drive.outOfService() || (!drive.inService() && !drive.holdsIndex())) {
       return List.of();
     }
+    var sharing = sharingFileSystem(node, drive);
+    if (!sharing.isEmpty()) {
+      return List.of("its file system also holds data of " + String.join(", ", sharing));
+    }
     boolean stopsNode =
         !node.id().equals(Node.STANDALONE) && drive.disk().equals(node.drives().getFirst().disk());
     return stopsNode
@@ -86,6 +90,22 @@ public record StopCheck(ClusterStatus status, boolean directoryBuckets) {
             List.of(),
             node.zone(),
             vital -> vital.drives().get(CanFail.Vital.key(node.id(), drive)));
+  }
+
+  /** The other nodes on a drive's file system, unless any drive may fail in spite of them. */
+  private List<String> sharingFileSystem(Node node, DriveReport drive) {
+    var shared = drive.commonFileSystem();
+    var now = Optional.ofNullable(status.canFail()).map(CanFail::now).orElse(Tolerance.NONE);
+    if (shared == null || !drive.inService() || now.drives() > 0) {
+      return List.of();
+    }
+    Predicate<DriveReport> onIt =
+        other ->
+            (other.inService() || other.holdsIndex()) && shared.equals(other.commonFileSystem());
+    return status.nodes().stream()
+        .filter(other -> !other.id().equals(node.id()) && other.drives().stream().anyMatch(onIt))
+        .map(StopCheck::name)
+        .toList();
   }
 
   private List<String> objections(

@@ -85,6 +85,11 @@ public final class NodeClock implements AutoCloseable {
     }
   }
 
+  /** A number that is the same for all processes under one running kernel, and else differs. */
+  public long boot() {
+    return uptime.boot();
+  }
+
   /** The time for expiry and deletions; empty while the clock is not trusted. */
   public synchronized Optional<Instant> agreed() {
     var now = reading();

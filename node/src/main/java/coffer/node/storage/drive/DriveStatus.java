@@ -50,6 +50,11 @@ public record DriveStatus(
     return Hardware.name(Files.getFileStore(file), file);
   }
 
+  /** Whether its file system has the same name on all machines that mount it. */
+  public boolean isOnNetwork() {
+    return Hardware.isOnNetwork(fileSystem);
+  }
+
   /** The state of a drive. */
   public enum State {
     SERVING,

@@ -34,9 +34,14 @@ class Hardware {
 
   /** The same text for all folders on one file system. */
   static String name(FileStore fileSystem, Path folder) throws IOException {
-    return fileSystem.name().startsWith("/")
+    return fileSystem.name().startsWith("/") || isOnNetwork(fileSystem.name())
         ? fileSystem.name()
         : fileSystem.type() + ":" + Files.getAttribute(folder, "unix:dev");
+  }
+
+  /** Whether this {@link #name} has a server in it, as those of NFS and SMB do. */
+  static boolean isOnNetwork(String name) {
+    return name.startsWith("//") || name.contains(":/");
   }
 
   /** What a failure says about the drive; empty if it may be sound. */

@@ -15,7 +15,7 @@ final class FullVotersTest {
   private static Optional<DriveReport> folder(long bytes, long free) {
     return Optional.of(
         new DriveReport(
-            "id", "data", "full", false, false, false, bytes, free, 0, 0, 0, null, false, 1));
+            "id", "data", "full", false, false, false, bytes, free, 0, 0, 0, null, false, 1, null));
   }
 
   @Test

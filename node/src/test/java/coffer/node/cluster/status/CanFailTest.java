@@ -288,7 +288,7 @@ final class CanFailTest {
     drives.set(
         0,
         new DriveReport(
-            "0", "data", "full", false, false, false, 1 << 30, 0, 0, 0, 0, null, false, 1));
+            "0", "data", "full", false, false, false, 1 << 30, 0, 0, 0, 0, null, false, 1, null));
     cluster.node("c").drives = drives;
     assertEquals(Tolerance.NONE, figure().now());
     assertEquals("the index has no voter to spare", figure().limit());
