@@ -150,8 +150,12 @@ final class PeerConnection {
     return fresh(idleSecondsMax)
         && System.nanoTime() - dialled < TimeUnit.SECONDS.toNanos(ageSecondsMax)
         && current.getAsBoolean()
-        && secured.bytesUnderOneKey() < bytesMax
+        && bytesUnderOneKey() < bytesMax
         && silent();
+  }
+
+  private long bytesUnderOneKey() {
+    return secured.bytesUnderOneKey();
   }
 
   private boolean silent() {

@@ -144,6 +144,12 @@ public final class SimulatedPeerPort {
     Client.of(self).timeoutMillis = millis;
   }
 
+  /** The simulation has no TLS. */
+  @Replace(CONNECTION + "bytesUnderOneKey")
+  static long bytesUnderOneKey(PeerConnection self) {
+    return 0;
+  }
+
   @Replace(CONNECTION + "silent")
   static boolean silent(PeerConnection self) {
     return Client.of(self).connection.isSilent();
