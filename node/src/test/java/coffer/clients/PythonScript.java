@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -50,19 +51,29 @@ record PythonScript(String name, Map<String, String> environment, List<String> a
 
   /** Runs it; returns what it prints. Fails unless it succeeds in time. */
   String run(StartedServer server, URI endpoint) throws Exception {
+    var all = server.withCompanions().stream().map(StartedServer::endpoint).toList();
+    return run(endpoint, all, server::log);
+  }
+
+  /**
+   * As {@link #run(StartedServer, URI)}, for any store.
+   *
+   * @param nodes the endpoints of all that the script may use
+   */
+  String run(URI endpoint, List<URI> nodes, Callable<String> log) throws Exception {
     var words = new ArrayList<>(List.of("python3", FOLDER.resolve(name).toString()));
     words.addAll(arguments);
     var builder = new ProcessBuilder(words).redirectErrorStream(true);
     var variables = builder.environment();
     variables.putAll(clientOf(endpoint));
-    if (server.withCompanions().size() > 1) {
-      var all = server.withCompanions().stream().map(node -> node.endpoint().toString());
+    if (nodes.size() > 1) {
+      var all = nodes.stream().map(URI::toString);
       variables.put("COFFER_NODES", String.join(" ", all.toList()));
     }
     variables.putAll(environment);
     var process = builder.start();
     var output = outputOf(process, LIMIT);
-    assertEquals(0, process.exitValue(), output + "\nserver:\n" + server.log());
+    assertEquals(0, process.exitValue(), output + "\nserver:\n" + log.call());
     return output;
   }
 

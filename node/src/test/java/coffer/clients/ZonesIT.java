@@ -6,17 +6,20 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.config.DataFolder;
 import coffer.node.console.LostZoneSteps;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -157,6 +160,7 @@ final class ZonesIT {
   }
 
   @Test
+  @Timeout(480)
   void zoneFailureDoesNotAffectOtherZones() throws Exception {
     var first = create(clients.get(0), "left", 1);
     var second = create(clients.get(1), "lost", 2);
@@ -164,6 +168,9 @@ final class ZonesIT {
     put(clients.get(0), first, "k", Bytes.of(5, 50_000));
     put(clients.get(1), second, "k", Bytes.of(6, 50_000));
     put(clients.get(1), "region-wide", "before", Bytes.of(7, 3_000_000));
+    HealthPages.await(
+        () -> Stream.of(1, 3).anyMatch(zone -> AuditSearch.isCopied(cluster.data(zone, 1), second)),
+        copied -> copied);
     cluster.kill(2, 1);
     assertArrayEquals(Bytes.of(5, 50_000), get(clients.get(0), first, "k"));
     put(clients.get(2), first, "k2", Bytes.of(8, 500_000));
@@ -178,12 +185,27 @@ final class ZonesIT {
       LostZoneSteps.use(cluster.url(1, 1), "zone2-az1", second, List.of("region-wide", first));
       var refused = assertThrows(ExecutionException.class, lost::get);
       assertInstanceOf(SdkException.class, refused.getCause());
+      assertNoAnswerLooksComplete(second);
     } finally {
       cluster.up();
     }
     cluster.awaitHealthy(1, 1);
     assertArrayEquals(Bytes.of(6, 50_000), get(clients.get(0), second, "k"));
     assertArrayEquals(Bytes.of(9, 3_000_000), get(clients.get(1), "region-wide", "without"));
+  }
+
+  /** Runs the table of all routes and commands while the second zone is down. */
+  private static void assertNoAnswerLooksComplete(String lostBucket) throws Exception {
+    var variables =
+        Map.of(
+            "SILENT_ZONE", "zone2-az1",
+            "SILENT_NODE", DataFolder.openUnlocked(cluster.data(2, 1)).nodeId().substring(0, 8),
+            "SILENT_LOST", lostBucket,
+            "SILENT_DATA", cluster.data(1, 1).toString(),
+            "SILENT_CLUSTER", cluster.data(1, 1).getParent().getParent().toString());
+    var script = new PythonScript("test_silence.py", variables, List.of());
+    var output = script.run(cluster.url(1, 1), List.of(), cluster::logs);
+    assertTrue(output.contains("Ran "), output);
   }
 
   /**
