@@ -47,6 +47,7 @@ record HealthEndpoint(
       case "/-/live", MinioPaths.LIVE -> text(200, "live\n");
       case "/-/ready", MinioPaths.READY ->
           ready.getAsBoolean() ? text(200, "ready\n") : text(503, "not ready\n");
+      case "/-/restartable" -> probe(request, Probe.NODE_MAY_RESTART);
       case MinioPaths.CLUSTER -> probe(request, Probe.WRITABLE);
       case MinioPaths.CLUSTER_READ -> probe(request, Probe.READABLE);
       case "/-/metrics" -> guarded(request, "coffer:GetMetrics", () -> text(200, metrics.render()));
@@ -62,11 +63,9 @@ record HealthEndpoint(
     }
     boolean stop =
         request.query().first("maintenance").filter("true"::equalsIgnoreCase).isPresent();
-    boolean restart = request.query().first("restart").filter("true"::equalsIgnoreCase).isPresent();
-    var ofStop = restart ? Probe.NODE_MAY_RESTART : Probe.NODE_MAY_STOP;
     return monitoring
         .store()
-        .apply(stop ? ofStop : asked)
+        .apply(stop ? Probe.NODE_MAY_STOP : asked)
         .exceptionally(_ -> false)
         .thenCompose(yes -> yes ? text(200, "ok\n") : text(stop ? 412 : 503, "not ok\n"));
   }

@@ -507,9 +507,9 @@ final class GatewayTest {
   void clusterProbesFollowTheStore() {
     assertEquals(200, unsigned("/minio/health/cluster?maintenance=true"));
     granted.remove(Probe.NODE_MAY_STOP);
-    assertEquals(200, unsigned("/minio/health/cluster?maintenance=true&restart=true"));
+    assertEquals(200, unsigned("/-/restartable"));
     granted.retainAll(Set.of(Probe.READABLE));
-    assertEquals(412, unsigned("/minio/health/cluster?maintenance=true&restart=true"));
+    assertEquals(503, unsigned("/-/restartable"));
     assertEquals(412, unsigned("/minio/health/cluster?maintenance=true"));
     assertEquals(503, unsigned("/minio/health/cluster?maintenance=false"));
     assertEquals(200, unsigned("/minio/health/cluster/read"));

@@ -68,6 +68,7 @@ final class ProbesWithoutTlsTest {
   @CsvSource({
     "GET /-/ready HTTP/1.1, /-/ready",
     "HEAD /-/live HTTP/1.0, /-/live",
+    "GET /-/restartable HTTP/1.1, /-/restartable",
     "HEAD /minio/health/ready HTTP/1.1, /-/ready"
   })
   void probeIsAnsweredAndNothingElseOfItsConnectionIsSeen(String line, String path)

@@ -6,8 +6,8 @@ import java.util.regex.Pattern;
 import org.apache.pekko.util.ByteString;
 
 /**
- * The only requests that a port with TLS answers without it: whether the node lives, and whether it
- * is ready. Inside TLS, a probe cannot be told from a client until both have waited for their
+ * The only requests that a port with TLS answers without it: whether the node lives, is ready, or
+ * may restart. Inside TLS, a probe cannot be told from a client until both have waited for their
  * handshakes. The answers are public, and name nothing.
  */
 final class PlainProbe {
@@ -15,7 +15,8 @@ final class PlainProbe {
   static final int LINE_BYTES_MAX = 48;
 
   private static final Pattern LINE =
-      Pattern.compile("(GET|HEAD) /(?:-|minio/health)/(live|ready) (HTTP/1\\.[01])\r?\n");
+      Pattern.compile(
+          "(GET|HEAD) /(?:-|minio/health)/(live|ready|(?<=/-/)restartable) (HTTP/1\\.[01])\r?\n");
 
   private PlainProbe() {}
 

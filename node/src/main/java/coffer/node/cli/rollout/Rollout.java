@@ -105,15 +105,21 @@ record Rollout(KubernetesApi api, List<String> statefulSets, int port, Consumer<
 
   /** A node answers this probe without TLS and credentials. Silence means no. */
   private boolean mayStop(Pod pod) {
-    var host = pod.address().contains(":") ? "[" + pod.address() + "]" : pod.address();
-    var url = "http://" + host + ":" + port + "/minio/health/cluster?maintenance=true&restart=true";
     try {
-      var call = new Call(URI.create(url), Map.of(), null, PROBE_MAX);
-      var reply = OutboundClient.once(call, PROBE_BYTES_MAX, Optional.empty());
-      return OutboundClient.await(reply).status() == 200;
+      int status = probe(pod, "/-/restartable");
+      // Release 0.5.0 has only this stricter probe, which it answers only on a port without TLS.
+      return (status == 404 ? probe(pod, "/minio/health/cluster?maintenance=true") : status) == 200;
     } catch (IOException silent) {
       log.accept(pod.name() + " does not answer: " + Reason.of(silent));
       return false;
     }
+  }
+
+  private int probe(Pod pod, String path) throws IOException {
+    var host = pod.address().contains(":") ? "[" + pod.address() + "]" : pod.address();
+    var call =
+        new Call(URI.create("http://" + host + ":" + port + path), Map.of(), null, PROBE_MAX);
+    return OutboundClient.await(OutboundClient.once(call, PROBE_BYTES_MAX, Optional.empty()))
+        .status();
   }
 }

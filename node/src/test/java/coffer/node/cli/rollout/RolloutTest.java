@@ -36,6 +36,7 @@ final class RolloutTest {
   private volatile int probeStatus = 200;
   private volatile int evictionStatus = 201;
   private volatile long mostAway;
+  private volatile boolean earlierRelease;
   private boolean newPodsStart = true;
 
   @TempDir private Path folder;
@@ -68,6 +69,16 @@ final class RolloutTest {
     assertEquals(List.of(), evicted);
     assertTrue(roll("a"));
     assertEquals(List.of("a-0"), evicted);
+  }
+
+  @Test
+  void nodeOfAnEarlierReleaseIsAskedInItsOwnWay() throws Exception {
+    earlierRelease = true;
+    probeStatus = 412;
+    assertFalse(roll("a", "b", "c"));
+    probeStatus = 200;
+    assertTrue(roll("a", "b", "c"));
+    assertEquals(ALL, evicted);
   }
 
   @Test
@@ -130,7 +141,9 @@ final class RolloutTest {
   private void answer(HttpExchange call) throws IOException {
     var path = call.getRequestURI().getPath();
     var name = path.replaceFirst("^/(api|apis/apps)/v1/namespaces/store/\\w+/([^/]+).*", "$2");
-    if (path.equals("/minio/health/cluster")) {
+    if (path.equals("/-/restartable")) {
+      send(call, earlierRelease ? 404 : probeStatus, "ok");
+    } else if (path.equals("/minio/health/cluster")) {
       send(
           call,
           call.getRequestURI().getQuery().contains("maintenance=true") ? probeStatus : 200,
