@@ -162,6 +162,22 @@ class Accounts(unittest.TestCase):
         self.assertEqual({}, manage("DeleteAccount", AccountId="deleted"))
         self.assertEqual("InvalidAccessKeyId", outcome(s3.list_buckets))
 
+    def test_deletion_waits_for_a_version_that_is_locked_under_its_key(self):
+        writer = manage("CreateAccount", AccountName="writer")
+        account = writer["Account"]["AccountId"]
+        owner = client("s3", manage("CreateAccount", AccountName="archive")["AccessKey"])
+        owner.create_bucket(Bucket="archive", ObjectLockEnabledForBucket=True)
+        writes = {"Effect": "Allow", "Principal": {"AWS": account}, "Action": "s3:PutObject*", "Resource": "arn:aws:s3:::archive/*"}
+        owner.put_bucket_policy(Bucket="archive", Policy=json.dumps({"Version": "2012-10-17", "Statement": [writes]}))
+        kms = client("kms", writer["AccessKey"])
+        key = kms.create_key()["KeyMetadata"]["Arn"]
+        record = {"Bucket": "archive", "Key": "k"}
+        client("s3", writer["AccessKey"]).put_object(**record, Body=b"record", ServerSideEncryption="aws:kms", SSEKMSKeyId=key)
+        kms.schedule_key_deletion(KeyId=key)
+        owner.put_object_retention(**record, Retention={"Mode": "COMPLIANCE", "RetainUntilDate": "2099-01-01T00:00:00Z"})
+        manage("SuspendAccount", AccountId=account)
+        self.assertIn("in compliance mode needs until 2099", manage("DeleteAccount", AccountId=account)["Message"])
+
     def test_copy_that_a_limit_slows_down_returns_its_version(self):
         _, s3 = tenant("slowed")
         s3.put_bucket_versioning(Bucket="slowed", VersioningConfiguration={"Status": "Enabled"})
