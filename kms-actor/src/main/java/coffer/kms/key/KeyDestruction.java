@@ -24,6 +24,11 @@ import java.util.function.Supplier;
  * changed since then, and is enabled again otherwise. A crash in between leaves it disabled.
  */
 public record KeyDestruction(KmsEnvironment kms) {
+  private static final int ATTEMPTS_MAX = 3;
+
+  /** The key's row is not the one that was searched for. */
+  private static final class Changed extends RuntimeException {}
+
   /**
    * Fails with KMSInvalidStateException if the key is held, and with DependencyTimeoutException if
    * that is not known.
@@ -62,6 +67,30 @@ public record KeyDestruction(KmsEnvironment kms) {
       Supplier<Stored<KeyRecord>> find,
       Predicate<KeyRecord> destroys,
       Function<Stored<KeyRecord>, KeyRingTransaction.Change<R>> change) {
+    return repeated(() -> attempt(find, destroys, change), ATTEMPTS_MAX);
+  }
+
+  private static <R> CompletionStage<R> repeated(Supplier<CompletionStage<R>> attempt, int times) {
+    return attempt
+        .get()
+        .exceptionallyCompose(
+            failure -> {
+              if (!(StageFailure.cause(failure) instanceof Changed)) {
+                return CompletableFuture.failedStage(failure);
+              }
+              if (times == 1) {
+                throw new KmsException(
+                    Code.DependencyTimeoutException,
+                    "The key was changed meanwhile. Please try again.");
+              }
+              return repeated(attempt, times - 1);
+            });
+  }
+
+  private <R> CompletionStage<R> attempt(
+      Supplier<Stored<KeyRecord>> find,
+      Predicate<KeyRecord> destroys,
+      Function<Stored<KeyRecord>, KeyRingTransaction.Change<R>> change) {
     Predicate<KeyRecord> needsSearch = key -> canBeHeld(key) && destroys.test(key);
     Function<Optional<Long>, CompletionStage<R>> commit =
         searched ->
@@ -71,7 +100,7 @@ public record KeyDestruction(KmsEnvironment kms) {
                       var key = find.get();
                       if (needsSearch.test(key.value())
                           && !searched.equals(Optional.of(key.version()))) {
-                        throw changed();
+                        throw new Changed();
                       }
                       return change.apply(key);
                     });
@@ -100,7 +129,7 @@ public record KeyDestruction(KmsEnvironment kms) {
         .thenCompose(
             written -> {
               if (!written) {
-                throw changed();
+                throw new Changed();
               }
               return requireNoHold(key)
                   .thenCompose(_ -> commit.apply(Optional.of(disabled.version())))
@@ -119,10 +148,5 @@ public record KeyDestruction(KmsEnvironment kms) {
 
   private CompletionStage<Boolean> replace(Stored<KeyRecord> key, KeyRecord changed) {
     return kms.table().write(List.of(kms.table().change(key, changed)));
-  }
-
-  private static KmsException changed() {
-    return new KmsException(
-        Code.DependencyTimeoutException, "The key was changed meanwhile. Please try again.");
   }
 }
