@@ -179,6 +179,40 @@ class Context(Answers):
         self.assertEqual((made["Plaintext"], made["KeyId"]), (opened["Plaintext"], opened["KeyId"]))
 
 
+class KmsChecksums(Answers):
+    def setUp(self):
+        self.key = new_key()
+        self.place = {"Bucket": general(), "Key": "k"}
+
+    def uploaded(self, **checksum):
+        upload = begun(self.place, **under(self.key), **checksum)
+        sent = S3.upload_part(**upload, PartNumber=1, Body=b"4711", **checksum)
+        return sent, lambda **more: S3.complete_multipart_upload(
+            **upload, MultipartUpload={"Parts": [{"PartNumber": 1, "ETag": sent["ETag"], **more}]}
+        )
+
+    def test_a_completion_shows_its_checksum_only_to_those_who_may_decrypt(self):
+        _, complete = self.uploaded()
+        deny(self.key, "kms:Decrypt")
+        for _ in range(2):
+            self.assertNotIn("ChecksumCRC64NVME", complete())
+        deny(self.key)
+        self.assertIn("ChecksumCRC64NVME", complete())
+
+    def test_a_repeated_completion_confirms_no_guess(self):
+        sent, complete = self.uploaded(ChecksumAlgorithm="SHA256")
+        for _ in range(2):
+            self.assertIn("ChecksumSHA256", complete(ChecksumSHA256=sent["ChecksumSHA256"]))
+        deny(self.key, "kms:Decrypt")
+        self.assertNotIn("ChecksumSHA256", complete())
+        errors = []
+        for guess in sent["ChecksumSHA256"], "A" * 43 + "=":
+            with self.assertRaises(S3.exceptions.NoSuchUpload) as refusal:
+                complete(ChecksumSHA256=guess)
+            errors.append(refusal.exception.response["Error"])
+        self.assertEqual(errors[0], errors[1])
+
+
 class KmsKeys(Answers):
     def test_ids_and_aliases_are_reported_as_arns(self):
         place, key = {"Bucket": general(), "Key": "k"}, new_key()

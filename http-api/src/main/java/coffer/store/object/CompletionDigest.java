@@ -38,7 +38,8 @@ public record CompletionDigest(String parts, String checksums) {
   public static StoreException notRepeated() {
     return new StoreException(
         Failure.NO_SUCH_UPLOAD,
-        "The upload has been completed, with other parts, checksums or SSE-C key than these.");
+        "The upload has been completed. A repetition needs the same parts and checksums, and with"
+            + " checksums the SSE-C key or kms:Decrypt.");
   }
 
   private static String text(Checksum checksum) {

@@ -141,6 +141,11 @@ public final class EncryptionDecider {
         .thenAccept(arn -> {});
   }
 
+  /** Whether {@link #authorizeParts} is in force. */
+  public boolean partsRequireDecrypt() {
+    return partsRequireDecrypt;
+  }
+
   /** Whether the KMS key is {@code aws/s3}. */
   public boolean usesManagedKey(ObjectEncryption encryption) {
     return encryption.kmsKeyArn().filter(keys::isManaged).isPresent();

@@ -22,7 +22,6 @@ import coffer.http.wire.Headers;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
 import coffer.http.wire.sse.CustomerKeyRules;
-import coffer.kms.envelope.CustomerKey;
 import coffer.store.bucket.BlockedEncryption;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
@@ -89,7 +88,6 @@ public final class CompleteMultipartUpload implements S3Operation {
     var id = UploadRequest.uploadId(request.query());
     var condition = WriteConditions.ofPut(headers);
     var size = size(headers);
-    var customerKey = call.requester().customerKey();
     return RequestBodies.collect(withoutObjectChecksums(call), MAX_BODY_BYTES)
         .thenCompose(
             body ->
@@ -118,43 +116,54 @@ public final class CompleteMultipartUpload implements S3Operation {
                                   size,
                                   condition.withDeletionDenial(denial),
                                   bucket.kind() == BucketKind.DIRECTORY));
-                        }))
-        .thenApply(
-            info ->
-                response(request, bucket, info, customerKey)
-                    .withAll(VersionIds.ofWrite(info))
-                    .withAll(expiration(bucket, info)));
+                        }));
   }
 
   /**
-   * Whether a checksum matches tells about the content, so it takes the right to decrypt or the
-   * SSE-C key.
+   * A checksum tells about the content, and so does whether one matches. Both take the right to
+   * decrypt or the SSE-C key.
    *
    * @param open whether the upload is in progress; otherwise the request may repeat its completion
    */
-  private CompletionStage<ObjectInfo> commit(S3Call call, boolean open, Complete asked) {
-    var changing = call.changing(uploads, asked.bucket());
+  private CompletionStage<S3Response> commit(S3Call call, boolean open, Complete asked) {
+    var bucket = asked.bucket();
+    var changing = call.changing(uploads, bucket);
     boolean withChecksums =
         asked.upload().checksumAlgorithm().isPresent()
             || asked.checksum().isPresent()
             || asked.parts().stream().anyMatch(part -> part.checksum().isPresent());
-    var customerKey = call.requester().customerKey();
     if (open) {
-      CustomerKeyRules.requireForUpload(asked.upload().encryption(), customerKey, withChecksums);
+      CustomerKeyRules.requireForUpload(
+          asked.upload().encryption(), call.requester().customerKey(), withChecksums);
     }
-    if (!withChecksums) {
-      return changing.complete(asked);
-    }
-    return encryption
-        .authorizeParts(asked.bucket(), asked.upload(), call.caller())
-        .thenCompose(_ -> changing.complete(asked))
-        .thenApply(
-            info -> {
-              if (CustomerKeyRules.lacksKey(info.encryption(), customerKey)) {
+    var completed =
+        withChecksums
+            ? encryption
+                .authorizeParts(bucket, asked.upload(), call.caller())
+                .thenCompose(_ -> changing.complete(asked))
+            : changing.complete(asked);
+    return completed.thenCompose(info -> answer(call, bucket, info, withChecksums && !open));
+  }
+
+  /**
+   * @param guessed whether the request repeats a completion with checksums, which was compared
+   *     before the object's key was known
+   */
+  private CompletionStage<S3Response> answer(
+      S3Call call, Bucket bucket, ObjectInfo info, boolean guessed) {
+    boolean lacksKey = CustomerKeyRules.lacksKey(info.encryption(), call.requester().customerKey());
+    return access
+        .authorizeChecksums(call, bucket, info.key(), info.encryption())
+        .handle(
+            (_, refusal) -> {
+              if (guessed && (lacksKey || (refusal != null && encryption.partsRequireDecrypt()))) {
                 // A repetition with other checksums gets the same answer.
                 throw CompletionDigest.notRepeated();
               }
-              return info;
+              // The object is stored, so a refusal of KMS costs only the checksum.
+              return response(call.request(), bucket, info, !lacksKey && refusal == null)
+                  .withAll(VersionIds.ofWrite(info))
+                  .withAll(expiration(bucket, info));
             });
   }
 
@@ -261,7 +270,7 @@ public final class CompleteMultipartUpload implements S3Operation {
   }
 
   private static S3Response response(
-      S3Request request, Bucket bucket, ObjectInfo info, Optional<CustomerKey> customerKey) {
+      S3Request request, Bucket bucket, ObjectInfo info, boolean withChecksum) {
     var location =
         (request.tls() ? "https://" : "http://")
             + request.headers().first("host").orElse("localhost")
@@ -271,7 +280,7 @@ public final class CompleteMultipartUpload implements S3Operation {
     xml.text("Bucket", bucket.name());
     xml.text("Key", info.key());
     xml.text("ETag", EntityTags.quoted(info.etag()));
-    if (!CustomerKeyRules.lacksKey(info.encryption(), customerKey)) {
+    if (withChecksum) {
       ChecksumHeaders.writeWithType(xml, info.checksum());
     }
     return S3Response.xml(200, xml.bytes())
