@@ -101,7 +101,13 @@ final class GatewayObjectsTest {
         "unknown/unknown | sandbox",
         "video/a+xml | sandbox",
         "application/pdf;a=b, text/html | sandbox",
+        "video/mp4;a=\"b\", text/html | sandbox",
+        "video/mp4;a=\"b=\",text/html;c=\" | sandbox",
         "application/pdf |",
+        "application/ogg |",
+        "Audio/WAV |",
+        "audio/webm;codecs=opus |",
+        "video/webm; codecs=\"vp8, opus\" |",
         "video/mp4 |"
       })
   void objectsAtTheHostOfTheConsoleAreSandboxed(String type, @Nullable String policy) {

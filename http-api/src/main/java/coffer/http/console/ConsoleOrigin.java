@@ -16,11 +16,13 @@ import java.util.regex.Pattern;
  */
 public record ConsoleOrigin(List<String> domains) {
   /**
-   * The types that browsers do not show in a sandbox, and that cannot act in an origin. Only the
-   * bare type counts, since browsers take the last of a list.
+   * The types that browsers do not show in a sandbox, and that cannot act in an origin. Parameters
+   * may follow, but a comma only within quotes, since browsers take the last type of a list.
    */
   private static final Pattern PLAYED =
-      Pattern.compile("application/pdf|(audio|video)/[a-z0-9.-]+");
+      Pattern.compile(
+          "(application/(pdf|ogg)|(audio|video)/[\\w.-]+)( *;[\\w .;=+-]*(=\"[\\w .,+-]*\")?)?",
+          Pattern.CASE_INSENSITIVE);
 
   /** Whether a request is for the console's page, which must not share its host with a website. */
   public static boolean isPage(S3Request request) {
