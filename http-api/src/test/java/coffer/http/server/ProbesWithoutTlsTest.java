@@ -94,7 +94,8 @@ final class ProbesWithoutTlsTest {
       })
   void everyOtherRequestNeedsTls(String start) throws IOException {
     try (var client = new RawClient(server.port())) {
-      assertFalse(client.send(start + " HTTP/1.1" + HEADERS).readAll().contains("HTTP/"));
+      var answer = client.send(start + " HTTP/1.1" + HEADERS + NEXT).readAll();
+      assertTrue(answer.startsWith("HTTP/1.1 400") && answer.contains("https://"), answer);
     }
     assertEquals(List.of(), seen);
   }
