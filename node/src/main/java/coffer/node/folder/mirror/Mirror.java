@@ -1,6 +1,7 @@
 package coffer.node.folder.mirror;
 
 import coffer.kms.stage.Reason;
+import coffer.node.folder.FolderLocation;
 import coffer.node.index.checkpoint.MirroredGroup;
 import coffer.node.index.checkpoint.TableCopy;
 import coffer.node.index.log.standalone.LogMirror;
@@ -53,6 +54,7 @@ final class Mirror {
   /** Whether the tables are those of an earlier run, and may be behind {@link Group#reached}. */
   private boolean inherited;
 
+  private boolean located;
   private long refreshedAt = System.nanoTime();
   private long verifiedAt = System.nanoTime();
   private long notBefore = System.nanoTime();
@@ -211,7 +213,24 @@ final class Mirror {
     folder.noteVerification();
   }
 
+  /**
+   * Lets a start from a copy of this mirror see that it is one. The mirror of a copied store stays
+   * a copy until the node has paused the store.
+   */
+  private void recordLocation() {
+    try {
+      if (!located && !new FolderLocation(home.seat().folder().path()).isCopy()) {
+        proceed();
+        new FolderLocation(folder.path()).record();
+        located = true;
+      }
+    } catch (IOException full) {
+      // The next round tries again.
+    }
+  }
+
   private void maintain() throws IOException {
+    recordLocation();
     long now = System.nanoTime();
     var asked = List.copyOf(checks);
     if (now - notBefore < 0 && asked.isEmpty()) {

@@ -15,6 +15,7 @@ import coffer.kms.rootkey.VitalFile;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.digest.Digests;
+import coffer.node.folder.FolderLocation;
 import coffer.node.folder.mirror.MirrorDrive.Use;
 import coffer.node.folder.mirror.StoppedMirrors.Change;
 import coffer.node.index.log.standalone.LogExtent;
@@ -95,6 +96,29 @@ final class MirrorsTest extends MirrorsFixture {
     try (var store = open(3)) {
       assertEquals(mirror(1), store.path());
       assertTrue(store.has("b"));
+    }
+  }
+
+  @Test
+  void copiedMirrorIsACopyUntilItsStoreIsJudged() throws IOException {
+    var location = new FolderLocation(mirror(1));
+    try (var store = MirroredStore.create(root(), 2)) {
+      store.put("a");
+      new FolderLocation(drive(0)).record();
+      store.mirrors.verify();
+    }
+    assertFalse(location.isCopy());
+    var original = Files.move(root(), temporary.resolve("original"));
+    copy(original, root());
+    assertTrue(location.isCopy());
+
+    try (var store = open(2)) {
+      await(() -> !store.current().isEmpty());
+      store.mirrors.verify();
+      assertTrue(location.isCopy());
+      new FolderLocation(drive(0)).record();
+      store.mirrors.verify();
+      assertFalse(location.isCopy());
     }
   }
 
