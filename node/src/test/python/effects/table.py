@@ -209,7 +209,7 @@ STS = {
 }
 
 PAGES = {
-    "/-/live /-/ready /-/metrics /-/status": {METADATA: Excepted("`/-/live`")},
+    "/-/live /-/ready /-/restartable /-/metrics /-/status": {METADATA: Excepted("`/-/live`")},
     "/-/admin": dict.fromkeys((METADATA, WRITES, DELETES), Proven("coffer:*", "everyOperationIsDocumentedAndObeysItsDenial")),
     "/-/console /-/sign-on": {METADATA: Excepted("`/-/console`")},
 }

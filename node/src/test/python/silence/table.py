@@ -68,6 +68,7 @@ GATHERING = {
     "iam:ListAccounts": [iam("ListAccounts", "^200 (?!.*<Use>)")],
     "pages:/-/status": [Call("coffer", "GET", "/-/status", "ZONE_DOWN")],
     "pages:/-/metrics": [Call("coffer", "GET", "/-/metrics", "\\ncoffer_healthy 0")],
+    "pages:/-/restartable": [Call("coffer", "GET", "/-/restartable", "^503 ")],
     "admin:GetLatency": [Call("coffer", "GET", "/-/admin/v1/latency", '{node}[^}]*"error" ?: ?"')],
 
     "coffer:status admin:GetStatus": [Command("status --check", "ZONE_DOWN")],

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class VitalFilesIT {
   /** The other files at the top of a data folder and in tls/, none of which the store needs. */
   private static final String DISPENSABLE =
-      "lock|clock|policies-checked|scrub-.*|audit.*|endpoint\\..*";
+      "lock|clock|location|policies-checked|scrub-.*|audit.*|endpoint\\..*";
 
   @TempDir Path folder;
 
