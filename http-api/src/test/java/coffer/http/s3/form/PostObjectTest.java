@@ -19,6 +19,7 @@ import coffer.http.wire.Headers;
 import coffer.http.wire.RawTarget;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
+import coffer.http.wire.parameter.ParameterTable;
 import coffer.kms.mac.HmacSha256;
 import coffer.kms.stage.StageFailure;
 import coffer.store.identity.ConfiguredIdentities;
@@ -30,6 +31,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,10 +40,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The test of the requests that forms become. */
 final class PostObjectTest {
@@ -55,6 +60,10 @@ final class PostObjectTest {
   private final List<S3Call> stored = new ArrayList<>();
 
   private S3Response post(Map<String, String> fields) {
+    return post(fields, "/bucket", Map.of("x-amz-acl", "from-the-request"));
+  }
+
+  private S3Response post(Map<String, String> fields, String target, Map<String, String> more) {
     var body = new StringBuilder();
     fields.forEach(
         (name, value) ->
@@ -63,17 +72,15 @@ final class PostObjectTest {
     body.append("--b\r\nContent-Disposition: form-data; name=\"file\"; filename=\"f\"\r\n\r\n");
     body.append("hello\r\n--b--\r\n");
     var bytes = body.toString().getBytes(StandardCharsets.UTF_8);
-    var headers =
-        Map.of(
-            "content-type", "multipart/form-data; boundary=b",
-            "host", "s3.example.org",
-            "x-amz-acl", "from-the-request");
+    var headers = new HashMap<>(more);
+    headers.put("content-type", "multipart/form-data; boundary=b");
+    headers.put("host", "s3.example.org");
     var request =
         new S3Request(
             "POST",
             "/bucket",
             "",
-            RawTarget.parse("/bucket").query(),
+            RawTarget.parse(target).query(),
             Headers.of(headers),
             Optional.of("bucket"),
             Optional.empty(),
@@ -123,6 +130,23 @@ final class PostObjectTest {
     return fields;
   }
 
+  private static Map<String, String> signedWithVersion2(String conditions, Map<String, String> more)
+      throws GeneralSecurityException {
+    var json =
+        "{\"expiration\": \"2999-01-01T00:00:00Z\", \"conditions\": [{\"bucket\": \"bucket\"},"
+            + " {\"key\": \"a\"}"
+            + conditions
+            + "]}";
+    var policy = Base64.getEncoder().encodeToString(json.getBytes(StandardCharsets.UTF_8));
+    var mac = Mac.getInstance("HmacSHA1");
+    mac.init(new SecretKeySpec(SECRET.getBytes(StandardCharsets.UTF_8), "HmacSHA1"));
+    var signature =
+        Base64.getEncoder().encodeToString(mac.doFinal(policy.getBytes(StandardCharsets.UTF_8)));
+    var fields = new LinkedHashMap<>(more);
+    fields.putAll(Map.of("AWSAccessKeyId", "AKID", "policy", policy, "signature", signature));
+    return fields;
+  }
+
   private String code(Map<String, String> fields) {
     var failure = assertThrows(RuntimeException.class, () -> post(fields));
     return assertInstanceOf(S3Exception.class, StageFailure.cause(failure)).error().code();
@@ -169,17 +193,8 @@ final class PostObjectTest {
   /** The fields of boto3's generate_presigned_post. */
   @Test
   void acceptsFormsSignedWithVersion2() throws GeneralSecurityException {
-    var json =
-        "{\"expiration\": \"2999-01-01T00:00:00Z\", \"conditions\": [{\"bucket\": \"bucket\"},"
-            + " {\"key\": \"a\"}]}";
-    var policy = Base64.getEncoder().encodeToString(json.getBytes(StandardCharsets.UTF_8));
-    var mac = Mac.getInstance("HmacSHA1");
-    mac.init(new SecretKeySpec(SECRET.getBytes(StandardCharsets.UTF_8), "HmacSHA1"));
-    var signature =
-        Base64.getEncoder().encodeToString(mac.doFinal(policy.getBytes(StandardCharsets.UTF_8)));
-    var fields =
-        new LinkedHashMap<>(
-            Map.of("key", "a", "AWSAccessKeyId", "AKID", "policy", policy, "signature", signature));
+    var fields = signedWithVersion2("", Map.of("key", "a"));
+    var signature = fields.get("signature");
     assertEquals(204, post(fields).status());
     assertEquals("AKID", stored.getFirst().caller().accessKeyId());
     assertEquals(new PayloadSigning.SignedPolicy(Optional.empty()), stored.getFirst().payload());
@@ -192,6 +207,34 @@ final class PostObjectTest {
     fields.remove("x-amz-signature");
     fields.remove("policy");
     assertEquals("InvalidArgument", code(fields));
+  }
+
+  static Stream<String> parametersOfPutObject() {
+    return ParameterTable.read("s3").get("PutObject").stream()
+        .map(name -> name.replace("!", "").replaceFirst("-$", "-a"))
+        .sorted();
+  }
+
+  @ParameterizedTest
+  @MethodSource("parametersOfPutObject")
+  void changeAfterSigningIsRefusedOrHasNoEffect(String name) throws GeneralSecurityException {
+    var without = Map.of("key", "a");
+    for (var form : List.of(signed("", without), signedWithVersion2("", without))) {
+      post(form, "/bucket?" + name + "=2", Map.of(name, "2"));
+      assertEquals(List.of(), stored.getLast().request().headers().all(name));
+      assertEquals(List.of(), stored.getLast().request().query().parameters());
+      form.put(name, "2");
+      assertEquals("AccessDenied", code(form));
+    }
+    var with = Map.of("key", "a", name, "2");
+    var condition = ", {\"" + name + "\": \"2\"}";
+    for (var form : List.of(signed(condition, with), signedWithVersion2(condition, with))) {
+      assertEquals(204, post(form).status());
+      form.put(name, "3");
+      assertEquals("AccessDenied", code(form));
+      form.remove(name);
+      assertEquals("AccessDenied", code(form));
+    }
   }
 
   @Test
