@@ -100,6 +100,10 @@ public record AuditEvent(
         all.add(new Resource(type, bucket ? arn.substring(name) : arn));
       }
     }
+    var claimed = record.path("additionalEventData").path("claimedAccessKeyId").asText();
+    if (!claimed.isEmpty()) {
+      all.add(new Resource("AWS::IAM::AccessKey", claimed));
+    }
     if (record.path("eventSource").asText().equals("iam.amazonaws.com")) {
       record
           .path("requestParameters")

@@ -418,7 +418,7 @@ public final class Gateway {
     Route route;
     try {
       var signature = Span.begin(Step.AUTH);
-      call = withoutEmptyAcl(authentication.authenticate(request));
+      call = withoutEmptyAcl(authenticate(request));
       signature.end();
       dependencies.load().admit(request, call.caller().principal());
       var service = call.service();
@@ -433,6 +433,28 @@ public final class Gateway {
     var early = new EarlyHeaders();
     return longRunningResponses.keepAlive(
         request, respond(route.offering(early), request, call), early);
+  }
+
+  private S3Call authenticate(S3Request request) {
+    try {
+      return authentication.authenticate(request);
+    } catch (S3Exception refused) {
+      authentication
+          .wrongSignature(request, refused)
+          .ifPresent(claim -> recordWrongSignature(request, claim));
+      throw refused;
+    }
+  }
+
+  private void recordWrongSignature(S3Request request, Authentication.Claim claim) {
+    Route route;
+    try {
+      route = router.route(request, claim.service());
+    } catch (RuntimeException noOperation) {
+      // It would have had no record with a right signature either.
+      return;
+    }
+    operations.audit().recordWrongSignature(route, request, claim);
   }
 
   private CompletionStage<S3Response> respond(Route route, S3Request request, S3Call call) {

@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.http.Monitoring.Probe;
 import coffer.http.auth.Authentication;
+import coffer.http.auth.Caller;
 import coffer.http.fakes.FakeKeys;
 import coffer.http.fakes.InMemoryBuckets;
 import coffer.http.fakes.Samples;
 import coffer.http.fakes.Signer;
 import coffer.http.fakes.Unreachable;
+import coffer.http.observe.audit.AuditRecords;
 import coffer.http.wire.Entity;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
@@ -456,6 +458,35 @@ final class GatewayTest {
 
   private String refusedAtOnce(Map<String, String> headers) {
     return text(send(gateway(false), "POST", "/", headers, 1_000_000, Source.maybe()));
+  }
+
+  @Test
+  void wrongSecretIsRecordedAsAnAnonymousCallForTheAccountOfTheKey() {
+    var s3 = new Signer("AKIDREADER", "wrong", "s3");
+    var iam = new Signer("AKIDREADER", "wrong", "iam");
+    var sts = new Signer("AKIDREADER", "wrong", "sts");
+    for (var unrecorded : List.of("/plain/key", "/WriteGetObjectResponse")) {
+      assertEquals("SignatureDoesNotMatch", code(send(s3, "GET", unrecorded)));
+    }
+    assertEquals(403, send(new Signer("AKIDNONE", "wrong", "s3"), "PUT", "/plain").status());
+    var identity = bytes("Action=GetCallerIdentity&Version=2011-06-15");
+    assertEquals(403, send(sts, "POST", "/", Map.of(), identity).status());
+    assertEquals(List.of(), audited);
+
+    assertEquals("SignatureDoesNotMatch", code(send(s3, "PUT", "/plain")));
+    var users = bytes("Action=ListUsers&Version=2010-05-08");
+    assertEquals(403, send(iam, "POST", "/", Map.of(), users).status());
+    var token = bytes("Action=GetSessionToken&Version=2011-06-15");
+    assertEquals(403, send(sts, "POST", "/", Map.of(), token).status());
+    assertEquals(
+        List.of("CreateBucket", "ListUsers", "GetSessionToken"),
+        audited.stream().map(record -> record.get("eventName")).toList());
+    for (var record : audited) {
+      assertEquals(AuditRecords.identity(new Caller.Anonymous()), record.get("userIdentity"));
+      assertEquals("SignatureDoesNotMatch", record.get("errorCode"));
+      assertEquals(Samples.ACCOUNT, record.get("recipientAccountId"));
+      assertEquals(Map.of("claimedAccessKeyId", "AKIDREADER"), record.get("additionalEventData"));
+    }
   }
 
   @Test

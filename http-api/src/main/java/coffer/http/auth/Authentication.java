@@ -216,6 +216,32 @@ public final class Authentication {
         : identities.accessKey(caller.accessKeyId()).map(Identities.AccessKey::principal);
   }
 
+  /**
+   * A long-term access key that a request names without a valid signature. Anybody can do that.
+   *
+   * @param account that of the key
+   * @param service that of the credential scope
+   */
+  public record Claim(String accessKeyId, String account, String service) {}
+
+  /** The claim of a request that failed to authenticate, if its signature is the reason. */
+  public Optional<Claim> wrongSignature(S3Request request, S3Exception failure) {
+    if (failure.error() != S3Error.SignatureDoesNotMatch) {
+      return Optional.empty();
+    }
+    var signature =
+        SigV2Request.isIn(request)
+            ? Optional.of(SigV2Request.parse(request).signature())
+            : SignedRequest.parse(request);
+    return signature.flatMap(
+        signed ->
+            identities
+                .accessKey(signed.accessKeyId())
+                .map(
+                    key ->
+                        new Claim(key.accessKeyId(), key.principal().account(), signed.service())));
+  }
+
   /** Whether a request can only be a browser upload: a POST to a bucket without a subresource. */
   private static boolean isForm(S3Request request) {
     return request.method().equals("POST")

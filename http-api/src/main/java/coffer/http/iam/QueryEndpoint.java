@@ -94,7 +94,7 @@ public final class QueryEndpoint {
       var operation =
           iam.operation(form.action())
               .orElseThrow(() -> new IamException(Code.InvalidAction, unknown(form)));
-      var caller = authentication.authenticate(request, Set.of("iam"), body).caller();
+      var caller = authenticate(request, "iam", form, body);
       request.connection().admit(caller.principal());
       var call = new StsCall(caller, request, form.parameters());
       return respond(
@@ -111,7 +111,7 @@ public final class QueryEndpoint {
     if (operation.isEmpty() || !form.version().equals(STS_VERSION)) {
       form.require(CALLER_IDENTITY, STS_VERSION);
     }
-    var caller = authentication.authenticate(request, Set.of("sts"), body).caller();
+    var caller = authenticate(request, "sts", form, body);
     request.connection().admit(caller.principal());
     if (operation.isEmpty()) {
       return CompletableFuture.completedFuture(
@@ -120,6 +120,19 @@ public final class QueryEndpoint {
     var call = new StsCall(caller, request, form.parameters());
     return respond(
         form, call, () -> CompletableFuture.completedFuture(operation.get().apply(call)));
+  }
+
+  private Caller authenticate(S3Request request, String service, StsForm form, byte[] body) {
+    try {
+      return authentication.authenticate(request, Set.of(service), body).caller();
+    } catch (S3Exception refused) {
+      var source = service + ".amazonaws.com";
+      authentication
+          .wrongSignature(request, refused)
+          .filter(_ -> !form.action().equals(CALLER_IDENTITY))
+          .ifPresent(claim -> audit.recordWrongSignature(source, form.action(), request, claim));
+      throw refused;
+    }
   }
 
   private static String unknown(StsForm form) {

@@ -2,9 +2,11 @@ package coffer.http.observe.audit;
 
 import coffer.admin.AdminRecord;
 import coffer.audit.Audit;
+import coffer.http.auth.Authentication.Claim;
 import coffer.http.auth.Caller;
 import coffer.http.auth.S3Call;
 import coffer.http.auth.sigv2.SigV2Request;
+import coffer.http.error.S3Error;
 import coffer.http.s3.routing.Route;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
@@ -77,9 +79,7 @@ public final class AuditRecords implements KmsCallListener {
       Optional<S3Response> response) {
     var request = call.request();
     var bucket = request.bucket();
-    boolean directory =
-        route.kinds() == Route.Kinds.DIRECTORY
-            || bucket.filter(name -> BucketNames.kindOf(name) == BucketKind.DIRECTORY).isPresent();
+    boolean directory = isOfDirectory(route, request);
     boolean data = route.recording() == Route.Recording.DATA;
     var record =
         newRecord(
@@ -202,6 +202,47 @@ public final class AuditRecords implements KmsCallListener {
     }
     addOutcome(record, readOnly, owner, false);
     audit.record(record);
+  }
+
+  /** Records an S3 request with a wrong signature, if its operation has records. */
+  public void recordWrongSignature(Route route, S3Request request, Claim claim) {
+    if (route.recording() != Route.Recording.NONE) {
+      var source = isOfDirectory(route, request) ? "s3express.amazonaws.com" : "s3.amazonaws.com";
+      boolean data = route.recording() == Route.Recording.DATA;
+      wrongSignature(source, route.operation(), route.readOnly(), data, request, claim);
+    }
+  }
+
+  /** Records a call to IAM or STS with a wrong signature. */
+  public void recordWrongSignature(
+      String source, String operation, S3Request request, Claim claim) {
+    boolean readOnly = READ_ONLY_PREFIXES.stream().anyMatch(operation::startsWith);
+    wrongSignature(source, operation, readOnly, false, request, claim);
+  }
+
+  /**
+   * The caller is anonymous, which puts the record under the log's limits. It is an event of the
+   * key's account.
+   */
+  private void wrongSignature(
+      String source, String name, boolean readOnly, boolean data, S3Request request, Claim claim) {
+    var agent = request.headers().first("user-agent").orElse("");
+    var nobody = UserIdentity.of(new Caller.Anonymous());
+    var record = newRecord(source, name, nobody, request.remoteAddress(), agent);
+    var error = S3Error.SignatureDoesNotMatch;
+    addError(record, Optional.of(new ErrorDetails(error.code(), error.message())));
+    record.put(
+        "requestParameters", request.bucket().map(one -> Map.of("bucketName", one)).orElse(null));
+    record.put("responseElements", null);
+    record.put("additionalEventData", Map.of("claimedAccessKeyId", claim.accessKeyId()));
+    record.put("requestID", request.requestId());
+    addOutcome(record, readOnly, claim.account(), data);
+    audit.record(record);
+  }
+
+  private static boolean isOfDirectory(Route route, S3Request request) {
+    return route.kinds() == Route.Kinds.DIRECTORY
+        || request.bucket().map(BucketNames::kindOf).equals(Optional.of(BucketKind.DIRECTORY));
   }
 
   /** CloudTrail's {@code userIdentity} of a caller. */
