@@ -144,6 +144,17 @@ class Sites(unittest.TestCase):
         self.assertEqual({"retention-kept": 1}, settled("governed")["LeftOut"])
         self.assertEqual(2080, self.minio.s3.head_object(**name)["ObjectLockRetainUntilDate"].year)
 
+    def test_hold_that_is_lifted_after_new_tags_is_not_counted(self):
+        name = {"Bucket": self.pair("lifted", locked=True), "Key": "k"}
+        put("lifted", ObjectLockLegalHoldStatus="ON")
+        settled("lifted")
+        # A backlog of the key, so that the tags are sent after the hold was lifted.
+        S3.put_object(**name, Body=bytes(16 << 20))
+        first = {**name, "VersionId": S3.list_object_versions(Bucket="lifted")["Versions"][-1]["VersionId"]}
+        S3.put_object_tagging(**first, Tagging={"TagSet": [{"Key": "a", "Value": "b"}]})
+        S3.put_object_legal_hold(**first, LegalHold={"Status": "OFF"})
+        self.assertNotIn("lock-kept", settled("lifted").get("LeftOut", {}))
+
     def test_locks_of_the_destination_outlast_a_resync_and_new_tags(self):
         other = stores.coffer(os.environ["SECOND_URL"])
         for bucket, store, site in (("held-in-minio", self.minio, self.site), ("held-in-coffer", other, other.as_site("holding"))):
@@ -155,7 +166,7 @@ class Sites(unittest.TestCase):
                 store.s3.put_object_legal_hold(**name, LegalHold={"Status": "ON"})
                 store.s3.put_object_retention(**name, Retention={"Mode": "GOVERNANCE", "RetainUntilDate": "2090-01-01"})
                 S3.put_object_tagging(**name, Tagging={"TagSet": [{"Key": "a", "Value": "b"}]})
-                settled(bucket)
+                self.assertEqual({"lock-kept": 1}, settled(bucket)["LeftOut"])
                 self.assertEqual({"lock-kept": 1}, settled(bucket, resync=True)["LeftOut"])
                 there = store.s3.head_object(**name)
                 self.assertEqual(("ON", 2090), (there["ObjectLockLegalHoldStatus"], there["ObjectLockRetainUntilDate"].year))

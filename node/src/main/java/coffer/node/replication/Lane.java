@@ -5,6 +5,7 @@ import coffer.store.bucket.Bucket;
 import coffer.store.event.Entry;
 import coffer.store.event.OutboxCursor;
 import coffer.store.event.Outboxes;
+import coffer.store.replication.Destination;
 import coffer.store.replication.Omission;
 import coffer.store.replication.Outcome;
 import coffer.store.replication.Progress;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
@@ -56,6 +58,7 @@ final class Lane implements Sender.Listener {
   private final Queue<Long> delivered = new ConcurrentLinkedQueue<>();
   private final AtomicInteger open = new AtomicInteger();
   private final UnsavedCounts counts = new UnsavedCounts();
+  private final KeptLocks locks = new KeptLocks();
   private final AtomicBoolean stranded = new AtomicBoolean();
   private volatile long saved = System.nanoTime() - COUNT_INTERVAL.toNanos();
   private volatile int windowSize = 1;
@@ -138,6 +141,7 @@ final class Lane implements Sender.Listener {
     while (System.nanoTime() - busy < IDLE.toNanos()) {
       wakes.drainPermits();
       int room = windowSize - open.get();
+      int waiting = locks.waiting();
       var entries = room > 0 ? read(after, room) : List.<Entry>of();
       // Asked after the read, so that no change goes by settings that had ended before it was made.
       if (!entries.isEmpty() && !isCurrent.getAsBoolean()) {
@@ -147,6 +151,13 @@ final class Lane implements Sender.Listener {
         after.pass(entry.sequence());
         open.incrementAndGet();
         watch(window.add(entry.event().key(), () -> deliver(entry)));
+      }
+      // All that the outbox held when these began to wait is in the window, and runs before them.
+      if (entries.size() < Math.min(room, Outboxes.BATCH_MAX)) {
+        for (var sent : locks.take(waiting)) {
+          open.incrementAndGet();
+          watch(window.add(sent.version().key(), () -> settle(sent)));
+        }
       }
       if (open.get() > 0 || !delivered.isEmpty() || !scan.isDone()) {
         busy = System.nanoTime();
@@ -185,11 +196,26 @@ final class Lane implements Sender.Listener {
   }
 
   private void deliver(Entry entry) {
+    var task = Task.of(entry.event());
     // An earlier bucket of the same name has taken its versions with it.
     if (entry.event().bucket().id().equals(bucket().id())) {
-      sender.run(List.of(Task.of(entry.event())));
+      sender.run(List.of(task));
     }
-    delivered.add(entry.sequence());
+    var sent = new KeptLocks.Waiting(entry.sequence(), KeptLocks.Version.of(task));
+    if (locks.defer(sent)) {
+      leaveWindow();
+    } else {
+      settle(sent);
+    }
+  }
+
+  private void settle(KeptLocks.Waiting sent) {
+    locks.settle(sent).forEach(this::leftOut);
+    delivered.add(sent.sequence());
+    leaveWindow();
+  }
+
+  private void leaveWindow() {
     if (open.decrementAndGet() <= windowSize / 2) {
       wake();
     }
@@ -279,6 +305,11 @@ final class Lane implements Sender.Listener {
   @Override
   public void leftOut(Omission omission) {
     counts.leftOut(countedSince(), omission);
+  }
+
+  @Override
+  public void lockKept(Task change, Destination to, Set<Omission> kept) {
+    locks.found(KeptLocks.Version.of(change), to, kept);
   }
 
   @Override

@@ -36,6 +36,9 @@ final class Sender {
 
     void leftOut(Omission omission);
 
+    /** A change has been sent, and the replica keeps so much more of a lock, if anything. */
+    void lockKept(Task change, Destination to, Set<Omission> kept);
+
     void refused(String key, String reason);
 
     void interrupted(String reason);

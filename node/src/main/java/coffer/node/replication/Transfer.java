@@ -130,6 +130,10 @@ final class Transfer {
   }
 
   private void reportKept() {
+    if (task.isAboutState() && !task.isFromComparison()) {
+      listener.lockKept(task, to, kept);
+      return;
+    }
     kept.forEach(listener::leftOut);
     if (kept.contains(Omission.LOCK_KEPT) && task.isFromComparison()) {
       LOG.info(

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -356,6 +357,11 @@ final class SenderTest implements Sender.Listener {
       store.hasVersioning = true;
     }
     heard.add("outage");
+  }
+
+  @Override
+  public void lockKept(Task change, Destination to, Set<Omission> kept) {
+    kept.forEach(this::leftOut);
   }
 
   @Override
