@@ -13,6 +13,9 @@ public final class Progress {
   /** The speed is that of so many of the last lines: a resumed run begins fast and slows down. */
   private static final int SAMPLES = 12;
 
+  /** If the times by versions and by bytes differ more, the last versions are unlike the rest. */
+  private static final int DISAGREEMENT_MAX = 100;
+
   private final LongAdder versions = new LongAdder();
   private final LongAdder bytes = new LongAdder();
   private final LongAdder moved = new LongAdder();
@@ -64,9 +67,6 @@ public final class Progress {
           size(now.bytes),
           speed);
     }
-    double left =
-        Math.max(
-            left(all.versions - now.versions, versionRate), left(all.bytes - now.bytes, byteRate));
     return String.format(
         Locale.ROOT,
         "%,d of %,d versions, %s of %s; %s; %s",
@@ -75,7 +75,18 @@ public final class Progress {
         size(now.bytes),
         size(Math.max(all.bytes, now.bytes)),
         speed,
-        versionRate + byteRate == 0 ? "waiting" : duration((long) Math.ceil(left)) + " left");
+        estimate(all.versions - now.versions, versionRate, all.bytes - now.bytes, byteRate));
+  }
+
+  private static String estimate(long versions, double versionRate, long bytes, double byteRate) {
+    if (versionRate + byteRate == 0) {
+      return "waiting";
+    }
+    double longer = Math.max(left(versions, versionRate), left(bytes, byteRate));
+    double shorter = Math.min(left(versions, versionRate), left(bytes, byteRate));
+    return (bytes > 0 && byteRate == 0) || (shorter > 0 && longer > shorter * DISAGREEMENT_MAX)
+        ? "time left unknown"
+        : duration((long) Math.ceil(longer)) + " left";
   }
 
   private static double left(long rest, double rate) {
