@@ -64,8 +64,10 @@ final class MachineChecks {
     return swap
         ? Finding.warning(
             "swap",
-            "keys and plaintext in memory may be written to disk: encrypt the swap space, or set"
-                + " MemorySwapMax=0 in the systemd unit")
+            "keys and plaintext in memory may be written to disk, unless the swap space is"
+                + " encrypted or the node's systemd unit has MemorySwapMax=0, as the Debian"
+                + " package's has. This command checks neither: see systemctl show coffer"
+                + " --property MemorySwapMax")
         : Finding.ok("swap", "none");
   }
 

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param openFiles the soft limit of this process
  * @param coreBytes the soft limit for core dumps
  * @param memoryBytes of the machine, or the limit of its container
- * @param swap whether it has swap space
+ * @param swap whether it has swap space, which its container may use
  */
 record MachineFacts(
     Optional<Boolean> clockSynchronized,
@@ -31,6 +31,7 @@ record MachineFacts(
 
   private static final Path PROC = Path.of("/proc");
   private static final Path CONTAINER_MEMORY = Path.of("/sys/fs/cgroup/memory.max");
+  private static final Path CONTAINER_SWAP = Path.of("/sys/fs/cgroup/memory.swap.max");
 
   /** More than {@code struct timex} has. */
   private static final int TIMEX_BYTES = 512;
@@ -45,7 +46,14 @@ record MachineFacts(
         Machine.limit(limits, "Max open files"),
         Machine.limit(limits, "Max core file size"),
         memory(lines(PROC.resolve("meminfo")), lines(CONTAINER_MEMORY)),
-        lines(PROC.resolve("swaps")).size() > 1);
+        swap(lines(PROC.resolve("swaps")), lines(CONTAINER_SWAP)));
+  }
+
+  /**
+   * @param swaps a heading, and a line for each swap space
+   */
+  static boolean swap(List<String> swaps, List<String> container) {
+    return swaps.size() > 1 && !container.contains("0");
   }
 
   private static List<String> lines(Path file) {

@@ -60,6 +60,16 @@ final class DoctorTest {
   }
 
   @Test
+  void swapCountsUnlessTheContainerMayUseNone() {
+    var swaps = List.of("Filename Type Size Used Priority", "/swap file 1024 0 -2");
+    assertTrue(MachineFacts.swap(swaps, List.of()));
+    assertTrue(MachineFacts.swap(swaps, List.of("max")));
+    assertTrue(MachineFacts.swap(swaps, List.of("1048576")));
+    assertFalse(MachineFacts.swap(swaps, List.of("0")));
+    assertFalse(MachineFacts.swap(swaps.subList(0, 1), List.of("max")));
+  }
+
+  @Test
   void diskThatFlushesNothingIsAProblem() {
     var fine = Duration.ofNanos(300_000);
     assertEquals(
