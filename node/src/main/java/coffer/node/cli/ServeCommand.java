@@ -12,6 +12,7 @@ import coffer.node.config.NodeSettings;
 import coffer.node.config.OffsetClock;
 import coffer.node.config.RootCredentials;
 import coffer.node.config.StartException;
+import coffer.node.start.EndpointHosts;
 import coffer.node.start.Node;
 import coffer.node.start.NodeSupervisor;
 import coffer.policy.Loopback;
@@ -81,7 +82,7 @@ public final class ServeCommand implements Runnable {
         host.map(name -> scheme + name + ":" + started.port())
             .orElseGet(() -> EndpointRoutes.url(settings.withPort(started.port())));
     var lines = new ArrayList<String>();
-    lines.add("coffer ready " + scheme + settings.host() + ":" + started.port());
+    lines.add(readyLine(scheme, settings.host(), started.port(), url));
     var folder = started.node().folder();
     if (MirrorPaths.isMirror(folder)) {
       lines.add(
@@ -103,6 +104,11 @@ public final class ServeCommand implements Runnable {
               + " built-in authority, and no secret");
     }
     return lines;
+  }
+
+  /** No certificate covers the address of all interfaces, so the clients' URL stands for it. */
+  static String readyLine(String scheme, String host, int port, String url) {
+    return "coffer ready " + (EndpointHosts.isWildcard(host) ? url : scheme + host + ":" + port);
   }
 
   /** The line that tells where the console of the node at this URL is. */

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The hosts that the built-in certificate for clients names. */
-final class EndpointHosts {
+public final class EndpointHosts {
   private static final Pattern DNS_NAME = Pattern.compile("\\p{Alnum}+(([-_]+|\\.)\\p{Alnum}+)*");
 
   /** A router or a host of containers may have thousands, too many for a handshake. */
@@ -39,7 +39,8 @@ final class EndpointHosts {
     return Stream.concat(domains.stream(), own).toList();
   }
 
-  private static boolean isWildcard(String host) {
+  /** Whether it is the address of all interfaces. */
+  public static boolean isWildcard(String host) {
     try {
       return InetAddress.ofLiteral(host).isAnyLocalAddress();
     } catch (IllegalArgumentException notAnAddress) {
