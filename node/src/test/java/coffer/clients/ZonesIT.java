@@ -113,7 +113,7 @@ final class ZonesIT {
   void directoryBucketIsRestoredIntoAnotherZone(@TempDir Path folder) throws Exception {
     var large = Bytes.of(6, 700_000);
     var saved = create(clients.getFirst(), "moved", 1);
-    var copy = create(clients.getFirst(), "copy", 3);
+    var copy = "copy--zone3-az1--x-s3";
     put(clients.getFirst(), saved, "dir/large", large);
     var place = folder.toString();
     var data = cluster.data(2, 1).toString();
