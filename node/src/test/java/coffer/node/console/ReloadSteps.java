@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.net.URI;
 import java.util.Objects;
 import software.amazon.awssdk.core.sync.RequestBody;
 
@@ -41,7 +42,7 @@ final class ReloadSteps {
       s3.createBucket(bucket -> bucket.bucket("reloaded"));
       s3.putObject(
           put -> put.bucket("reloaded").key("page.html").contentType("text/html"),
-          RequestBody.fromString("<h1>Uploaded</h1>"));
+          RequestBody.fromString("<h1>Uploaded</h1><script>document.title = 'ran'</script>"));
     }
     var page = browser.page();
     var link =
@@ -52,6 +53,16 @@ final class ReloadSteps {
             """);
     page.navigate(String.valueOf(link));
     browser.heading("Uploaded").waitFor();
+    assertEquals("", page.title());
+    assertEquals("null", page.evaluate("() => window.origin"));
+    var complaints = browser.complaints();
+    assertEquals(1, complaints.size(), complaints::toString);
+    assertTrue(complaints.getFirst().startsWith("Blocked script execution"), complaints::toString);
+    page.goBack();
+    browser.heading("Buckets").waitFor();
+
+    // Nor would another page that has the console's origin find the secret.
+    page.navigate(URI.create(page.url()).resolve("/-/live").toString());
     var found = (String) Objects.requireNonNull(page.evaluate(FOUND));
     assertTrue(found.contains("coffer-session"), found);
     assertFalse(found.contains("secretAccessKey") || found.contains("pad"), found);
