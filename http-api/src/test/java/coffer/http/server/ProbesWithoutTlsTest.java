@@ -94,8 +94,7 @@ final class ProbesWithoutTlsTest {
       })
   void everyOtherRequestNeedsTls(String start) throws IOException {
     try (var client = new RawClient(server.port())) {
-      var answer = client.send(start + " HTTP/1.1" + HEADERS + NEXT).readAll();
-      assertTrue(answer.startsWith("HTTP/1.1 400") && answer.contains("https://"), answer);
+      assertFalse(client.send(start + " HTTP/1.1" + HEADERS).readAll().contains("HTTP/"));
     }
     assertEquals(List.of(), seen);
   }

@@ -44,8 +44,7 @@ import org.slf4j.LoggerFactory;
  * stage reads once ahead.
  *
  * <p>With {@link TlsRecords}, its elements are plaintext. If the client sends a {@link PlainProbe}
- * in place of a handshake, the stage emits only that, and writes without TLS. Other plain HTTP gets
- * a {@link PlainRefusal}.
+ * in place of a handshake, the stage emits only that, and writes without TLS.
  */
 public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteString>> {
   private static final Logger LOG = LoggerFactory.getLogger(SocketStage.class);
@@ -294,12 +293,12 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
         received(ByteString.emptyByteString());
       } else if (tls == null) {
         received(ByteString.fromByteBuffer(passage.flip()));
-      } else if (!mayBeProbe || !takesPlainHttp(passage.duplicate().flip())) {
+      } else if (!mayBeProbe || !takesProbe(passage.duplicate().flip())) {
         decrypt(tls, passage.flip());
       }
     }
 
-    private boolean takesPlainHttp(ByteBuffer wire) {
+    private boolean takesProbe(ByteBuffer wire) {
       wire.limit(Math.min(wire.limit(), PlainProbe.LINE_BYTES_MAX));
       var first = prefix.concat(ByteString.fromByteBuffer(wire));
       mayBeProbe = first.isEmpty();
@@ -309,20 +308,8 @@ public final class SocketStage extends GraphStage<FlowShape<ByteString, ByteStri
         output = new SocketOutput(socket, null, window, listener);
         discardsInput = true;
         received(probe.get());
-      } else if (PlainRefusal.isDue(first)) {
-        refusePlainHttp();
-        return true;
       }
       return probe.isPresent();
-    }
-
-    private void refusePlainHttp() {
-      try {
-        PlainRefusal.send(socket);
-        completeStage();
-      } catch (IOException failed) {
-        broken(failed);
-      }
     }
 
     private void decrypt(TlsRecords records, ByteBuffer wire) {

@@ -27,9 +27,6 @@ public final class StatusPage {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final int BYTES_MAX = 64 << 20;
 
-  private static final String MAY_HAVE_TLS =
-      "; if the node has TLS, its address begins with https://";
-
   private StatusPage() {}
 
   public static String json(Object status) {
@@ -77,8 +74,7 @@ public final class StatusPage {
       return Optional.empty();
     }
     if (answer.status() != 200) {
-      boolean plain = answer.status() == 400 && "http".equals(url.getScheme());
-      throw new StartException(url + " answers " + answer.status() + (plain ? MAY_HAVE_TLS : ""));
+      throw new StartException(url + " answers " + answer.status());
     }
     try {
       return Optional.of(parse(answer.body(), ClusterStatus.class));
@@ -113,8 +109,11 @@ public final class StatusPage {
               + Reason.of(refused)
               + ")");
     } catch (IOException | IllegalArgumentException failed) {
-      // Up to 0.5.0, a port with TLS closes the connection of a client without.
-      var hint = failed instanceof NoHttpResponseException ? MAY_HAVE_TLS : "";
+      // A port with TLS closes the connection of a client without.
+      var hint =
+          failed instanceof NoHttpResponseException
+              ? "; if the node has TLS, its address begins with https://"
+              : "";
       throw new StartException("no status from " + url + ": " + reason(failed) + hint);
     }
   }

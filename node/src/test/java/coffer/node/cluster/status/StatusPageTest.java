@@ -15,8 +15,6 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The status as nodes, scripts and dashboards of the first release read it. */
 final class StatusPageTest {
@@ -34,11 +32,10 @@ final class StatusPageTest {
     return status;
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"", "HTTP/1.1 400 Bad Request\r\n\r\n"})
-  void portThatRefusesPlainHttpMayHaveTls(String answer) throws IOException {
+  @Test
+  void portThatClosesConnectionsMayHaveTls() throws IOException {
     try (var port = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
-      Thread.startVirtualThread(() -> answerAll(port, answer));
+      Thread.startVirtualThread(() -> answerAll(port, ""));
       var url = URI.create("http://127.0.0.1:" + port.getLocalPort());
       var refused = assertThrows(StartException.class, () -> StatusPage.ask(url, Optional.empty()));
       assertTrue(String.valueOf(refused.getMessage()).contains("https://"), refused.getMessage());
