@@ -252,7 +252,7 @@ TASKS = {
        node/start/AbandonedParts node/start/ClusterServices:* node/start/StandaloneHealing:starting-the-repair""":
         {DATA: UPKEEP, WRITES: UPKEEP, DELETES: UPKEEP},
     """audit/AuditShelf node/start/NodeAuditLogs:copies-of-audit-logs node/start/KeyServices:count-of-anonymous-calls
-       logfile/LogQueue node/start/ClientServices:locked-objects-of-keys-to-be-deleted
+       logfile/LogQueue
        node/start/ClientServices:review-of-configurations node/start/KeyServices:review-of-key-policies
        node/start/KeyServices:last-use-of-access-keys node/start/KeyServices:last-use-of-KMS-keys
        node/start/ClientServices:dependents-of-keys-to-be-deleted
@@ -267,6 +267,7 @@ TASKS = {
     """worker/Worker node/peer/* node/runtime/* node/bucket/StandaloneBuckets node/start/Announcer:* node/start/event/EventTasks
        node/start/NodeSupervisor node/start/SlowStopLog node/start/StartupFutures
        node/start/ClientServices:reloading-the-TLS-certificate node/start/KeyServices:renewal-of-the-certificate-for-clients
+       node/start/KeyServices:contact-with-the-region node/start/event/NodePause:location-of-the-data-folder
        node/start/FolderWatch:watch-of-the-data-folder node/start/NodeEvents:memory-of-queues
        node/start/Node:watch-of-virtual-threads node/runtime/dispatch/CarrierWatch
        node/folder/Ballast:ballast node/start/Node:wait-for-room node/start/Node:check-of-the-root-key's-seal""": {},
