@@ -25,13 +25,18 @@ public enum FeatureLevel {
    * Release 0.5.0: a replaced certificate authority, retired key material, re-encryption, and index
    * nodes.
    */
-  REVOCATION;
+  REVOCATION,
+
+  /**
+   * Release 0.6.0: encrypted log entries, sealed checksums, and a key for each use of a KMS key.
+   */
+  SECRECY;
 
   /** The level from which a group may be held by chosen nodes only. */
   public static final FeatureLevel INDEX_NODES = REVOCATION;
 
   /** That of this release. */
-  public static final FeatureLevel OWN = REVOCATION;
+  public static final FeatureLevel OWN = SECRECY;
 
   /** As it is stored, sent and shown; from 1. */
   @SuppressWarnings("EnumOrdinal") // levels are only ever appended
