@@ -30,6 +30,7 @@ record Environment(Map<String, String> variables) {
           "COFFER_SEAL_TOKEN",
           "COFFER_REGION",
           DriveFolders.VARIABLE,
+          HostFolder.VARIABLE,
           DeclarationSettings.VARIABLE,
           NodeConfiguration.SINGLE_NODE_ZONES_VARIABLE,
           NodeConfiguration.SIMULATED_ZONES_VARIABLE,

@@ -28,6 +28,7 @@ public final class NodeConfiguration {
   private final boolean singleNodeZones;
   private final boolean simulatedZones;
   private final Duration cutOffLimit;
+  private final HostFolder hostFolder;
 
   private NodeConfiguration(
       NodeSettings settings,
@@ -35,13 +36,15 @@ public final class NodeConfiguration {
       Declarations declarations,
       boolean singleNodeZones,
       boolean simulatedZones,
-      Duration cutOffLimit) {
+      Duration cutOffLimit,
+      HostFolder hostFolder) {
     this.settings = settings;
     this.endpoint = endpoint;
     this.declarations = declarations;
     this.singleNodeZones = singleNodeZones;
     this.simulatedZones = simulatedZones;
     this.cutOffLimit = cutOffLimit;
+    this.hostFolder = hostFolder;
   }
 
   /**
@@ -66,7 +69,8 @@ public final class NodeConfiguration {
             .setting(SIMULATED_ZONES_VARIABLE)
             .map(Setting::flag)
             .orElse(file.flag(SIMULATED_ZONES)),
-        file.find(CUT_OFF_LIMIT).map(NodeConfiguration::cutOffLimit).orElse(CUT_OFF_DEFAULT));
+        file.find(CUT_OFF_LIMIT).map(NodeConfiguration::cutOffLimit).orElse(CUT_OFF_DEFAULT),
+        HostFolder.of(options, file, environment));
   }
 
   private static Duration cutOffLimit(Setting setting) {
@@ -85,7 +89,13 @@ public final class NodeConfiguration {
   /** Returns these settings with the defaults of all newer ones. */
   public static NodeConfiguration of(NodeSettings settings) {
     return new NodeConfiguration(
-        settings, EndpointSettings.DEFAULT, Declarations.NONE, false, false, CUT_OFF_DEFAULT);
+        settings,
+        EndpointSettings.DEFAULT,
+        Declarations.NONE,
+        false,
+        false,
+        CUT_OFF_DEFAULT,
+        HostFolder.usual());
   }
 
   public NodeSettings settings() {
@@ -115,7 +125,18 @@ public final class NodeConfiguration {
   /** Replaces the {@link NodeSettings}, and keeps the newer settings. */
   public NodeConfiguration with(NodeSettings other) {
     return new NodeConfiguration(
-        other, endpoint, declarations, singleNodeZones, simulatedZones, cutOffLimit);
+        other, endpoint, declarations, singleNodeZones, simulatedZones, cutOffLimit, hostFolder);
+  }
+
+  /** This method and its result are not part of the Java API. */
+  public HostFolder hostFolder() {
+    return hostFolder;
+  }
+
+  /** This method is not part of the Java API. */
+  public NodeConfiguration withHostFolder(HostFolder other) {
+    return new NodeConfiguration(
+        settings, endpoint, declarations, singleNodeZones, simulatedZones, cutOffLimit, other);
   }
 
   /**
@@ -132,7 +153,8 @@ public final class NodeConfiguration {
         declarations,
         singleNodeZones,
         simulatedZones,
-        cutOffLimit);
+        cutOffLimit,
+        hostFolder);
   }
 
   @Override
@@ -143,12 +165,13 @@ public final class NodeConfiguration {
         && declarations.equals(that.declarations)
         && singleNodeZones == that.singleNodeZones
         && simulatedZones == that.simulatedZones
-        && cutOffLimit.equals(that.cutOffLimit);
+        && cutOffLimit.equals(that.cutOffLimit)
+        && hostFolder.equals(that.hostFolder);
   }
 
   @Override
   public int hashCode() {
     return Objects.hash(
-        settings, endpoint, declarations, singleNodeZones, simulatedZones, cutOffLimit);
+        settings, endpoint, declarations, singleNodeZones, simulatedZones, cutOffLimit, hostFolder);
   }
 }

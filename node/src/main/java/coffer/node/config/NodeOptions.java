@@ -21,6 +21,14 @@ public final class NodeOptions {
   private List<String> drives = new ArrayList<>();
 
   @Option(
+      names = "--host-folder",
+      paramLabel = "DIR",
+      description =
+          "folder for the root key and the root credentials, on none of the drives (default:"
+              + " ~/.local/state/coffer)")
+  private @Nullable String hostFolder;
+
+  @Option(
       names = "--port",
       paramLabel = "PORT",
       description = "port for S3, KMS and STS; 0 for any free port (default: 9000)")
@@ -162,6 +170,7 @@ public final class NodeOptions {
     switch (name) {
       case "--data" -> data = value;
       case "--drive" -> drives.add(value);
+      case "--host-folder" -> hostFolder = value;
       case "--port" -> port = value;
       case "--host" -> host = value;
       case "--zone" -> zone = value;
@@ -203,6 +212,12 @@ public final class NodeOptions {
     return options;
   }
 
+  /** Returns these options with the value of {@code --host-folder}, if it was given. */
+  public NodeOptions withHostFolder(@Nullable String folder) {
+    hostFolder = folder;
+    return this;
+  }
+
   /** Creates the options for the first node of a cluster. */
   public static NodeOptions ofFirstNode(Path data, String zone, String host, int port) {
     var options = ofFolder(data.toString(), null);
@@ -219,6 +234,10 @@ public final class NodeOptions {
   /** The values of {@code --drive}, as they were written. */
   public List<String> drives() {
     return List.copyOf(drives);
+  }
+
+  Optional<Path> hostFolder() {
+    return Optional.ofNullable(hostFolder).map(UserPath::of);
   }
 
   OptionalInt port() {

@@ -33,6 +33,7 @@ final class SettingsFile {
       Set.of(
           "data",
           DriveFolders.SETTING,
+          HostFolder.SETTING,
           "cluster-id",
           "host",
           "port",
@@ -78,6 +79,7 @@ final class SettingsFile {
   private static final List<String> TEXTS =
       List.of(
           "data",
+          HostFolder.SETTING,
           "host",
           "zone",
           "region",

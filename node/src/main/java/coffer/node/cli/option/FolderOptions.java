@@ -42,6 +42,10 @@ public final class FolderOptions {
   @Option(names = "--config", paramLabel = "FILE", description = "configuration file of that node")
   private @Nullable String config;
 
+  /** Seldom needed, since the links in a data folder lead to its host folder. */
+  @Option(names = "--host-folder", hidden = true, description = "host folder of that node")
+  private @Nullable String hostFolder;
+
   /** Options of {@code coffer serve}, which scripts pass to all commands. */
   @Option(
       names = {
@@ -78,7 +82,8 @@ public final class FolderOptions {
 
   /** As {@link #configured}, with the settings that {@link NodeSettings} lacks. */
   public NodeConfiguration configuration() {
-    return NodeConfiguration.of(NodeOptions.ofFolder(data, config, drives), System.getenv());
+    return NodeConfiguration.of(
+        NodeOptions.ofFolder(data, config, drives).withHostFolder(hostFolder), System.getenv());
   }
 
   /** Whether the folder has a store, or may have one that this user cannot see. */
