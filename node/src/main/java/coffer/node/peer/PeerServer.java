@@ -1,5 +1,6 @@
 package coffer.node.peer;
 
+import coffer.kms.stage.StageFailure;
 import coffer.node.peer.Admission.Accepted;
 import coffer.node.peer.Admission.Turned;
 import coffer.node.peer.PeerHandler.Answer;
@@ -155,9 +156,9 @@ public final class PeerServer implements AutoCloseable {
   }
 
   /** Whether a call failed because the node is of a release without it, or is still starting. */
-  public static boolean saysNoHandler(PeerException failure) {
-    return failure.status() == HttpResponseStatus.SERVICE_UNAVAILABLE.code()
-        && NO_HANDLER.equals(failure.getMessage());
+  public static boolean saysNoHandler(Throwable failure) {
+    return PeerException.hasStatus(failure, HttpResponseStatus.SERVICE_UNAVAILABLE.code())
+        && NO_HANDLER.equals(StageFailure.cause(failure).getMessage());
   }
 
   private final class Arriving implements PeerChannel.Calls {

@@ -10,9 +10,11 @@ import coffer.node.cluster.status.StatusPage;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
-import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler;
 import coffer.node.peer.PeerHandler.Answer;
+import coffer.node.peer.PeerServer;
+import coffer.node.peer.level.ClusterLevel;
+import coffer.node.peer.level.FeatureLevel;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -34,6 +36,7 @@ final class AuditCalls {
 
   private final Members members;
   private final PeerCalls calls;
+  private final ClusterLevel level;
 
   /**
    * A search, exchanged as JSON.
@@ -49,7 +52,8 @@ final class AuditCalls {
 
   record Part(String log, long file, long offset, int length) {}
 
-  AuditCalls(Members members, PeerCalls calls) {
+  AuditCalls(Members members, PeerCalls calls, ClusterLevel level) {
+    this.level = level;
     this.members = members;
     this.calls = calls;
   }
@@ -89,7 +93,10 @@ final class AuditCalls {
   /** All nodes by id. */
   Map<String, AuditHolder> holders(AuditShelf own) {
     var holders = new HashMap<String, AuditHolder>();
-    members.all().forEach(member -> holders.put(member.nodeId(), new Peer(member, calls)));
+    for (var member : members.all()) {
+      boolean upgraded = level.levels().of(member.nodeId()) >= FeatureLevel.SECRECY.number();
+      holders.put(member.nodeId(), new Peer(member, calls, upgraded));
+    }
     holders.put(members.self().nodeId(), own);
     return holders;
   }
@@ -99,7 +106,11 @@ final class AuditCalls {
         members.all().stream().collect(Collectors.toMap(Member::nodeId, Member::zone)));
   }
 
-  private record Peer(Member member, PeerCalls calls) implements AuditHolder {
+  /**
+   * @param upgraded whether it is known to run 0.6.0 or later; it then lacks a handler only while
+   *     it starts
+   */
+  private record Peer(Member member, PeerCalls calls, boolean upgraded) implements AuditHolder {
     @Override
     public CompletionStage<List<HeldLog>> logs() {
       return calls
@@ -107,7 +118,7 @@ final class AuditCalls {
           .thenApply(answer -> StatusPage.parse(answer, Logs.class).logs())
           .exceptionallyCompose(
               failure ->
-                  PeerException.hasStatus(failure, 404)
+                  !upgraded && PeerServer.saysNoHandler(failure)
                       ? CompletableFuture.completedStage(
                           List.of(HeldLog.ofEarlierRelease(member.nodeId())))
                       : CompletableFuture.failedStage(failure));

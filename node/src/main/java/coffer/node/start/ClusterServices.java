@@ -302,7 +302,7 @@ final class ClusterServices implements AutoCloseable {
   /** Lets the other nodes search and copy this node's audit logs, and returns the way to theirs. */
   AuditCalls auditLogs(AuditShelf own) {
     AuditCalls.handlers(own).forEach(peering.server()::register);
-    return new AuditCalls(members, peering.calls());
+    return new AuditCalls(members, peering.calls(), index.level());
   }
 
   PeerEndpoint peering() {

@@ -46,7 +46,9 @@ final class NodeBackups {
       Optional<BackupService.Others> others) {
     // It only reads, and its thread ends when it is idle.
     var shelf = AuditFolder.shelf(folder);
-    var calls = others.map(cluster -> new AuditCalls(cluster.members(), cluster.calls()));
+    var calls =
+        others.map(
+            cluster -> new AuditCalls(cluster.members(), cluster.calls(), base.index().level()));
     return BackupService.start(
         new BackupService.Dependencies(
             folder.path(),

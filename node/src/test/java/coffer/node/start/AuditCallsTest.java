@@ -17,6 +17,9 @@ import coffer.node.peer.Members;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler;
 import coffer.node.peer.PeerHandler.Answer;
+import coffer.node.peer.level.ClusterLevel;
+import coffer.node.peer.level.FeatureLevel;
+import coffer.node.peer.level.Levels;
 import coffer.node.peer.tls.NodeName;
 import coffer.worker.Workers;
 import java.nio.file.Files;
@@ -45,6 +48,7 @@ final class AuditCallsTest {
   @TempDir private Path folder = Path.of("");
   private final List<Member> members = new ArrayList<>(NODES);
   private final Map<String, Map<String, PeerHandler>> handlers = new ConcurrentHashMap<>();
+  private final ClusterLevel level = new ClusterLevel();
   private final Workers workers = new Workers();
 
   private static Member member(String id) {
@@ -81,7 +85,7 @@ final class AuditCallsTest {
       }
       if (!handlers.containsKey(path)) {
         return CompletableFuture.failedFuture(
-            new PeerException(PeerException.Kind.REFUSED, 404, "no such path"));
+            new PeerException(PeerException.Kind.REFUSED, 503, "no handler for this path"));
       }
       var call = new PeerHandler.Call(new NodeName("c", "zone1-az1", "n0"), "", body);
       return handlers.get(path).handle(call).thenApply(answer -> ((Answer.Whole) answer).body());
@@ -89,7 +93,8 @@ final class AuditCallsTest {
   }
 
   private NodeAuditLogs first(AuditShelf own) {
-    var calls = new AuditCalls(new SeenFrom(NODES.getFirst(), members), new Direct(handlers));
+    var calls =
+        new AuditCalls(new SeenFrom(NODES.getFirst(), members), new Direct(handlers), level);
     return new NodeAuditLogs("n0", own, List::of, Optional.of(calls), () -> START.plusSeconds(50));
   }
 
@@ -121,6 +126,17 @@ final class AuditCallsTest {
       members.removeLast();
       assertEquals(
           Stream.concat(Stream.of("AuditRecordsMissing"), ALL.stream()).toList(), find(logs));
+    }
+  }
+
+  @Test
+  void startingNodeIsNotTakenForOneOfAnEarlierRelease() throws Exception {
+    level.become(Levels.NONE.with("n1", FeatureLevel.OWN.number()));
+    try (var logs = first(log(0));
+        var other = log(1)) {
+      handlers.put("n1", Map.of("/audit", AuditCalls.handlers(other).get("/audit")));
+      var failed = assertThrows(CompletionException.class, () -> find(logs));
+      assertTrue(String.valueOf(failed.getMessage()).contains("node n1"));
     }
   }
 

@@ -3,12 +3,10 @@ package coffer.node.cluster.authority;
 import coffer.admin.AdminException;
 import coffer.admin.AdminJson;
 import coffer.kms.stage.Reason;
-import coffer.kms.stage.StageFailure;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
-import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler;
 import coffer.node.peer.PeerServer;
 import coffer.node.peer.tls.ClusterAuthority;
@@ -89,8 +87,7 @@ public final class RotationMember implements PeerHandler {
 
   private static AuthorityReport.Node failed(Member member, Throwable failure) {
     var reason =
-        StageFailure.cause(failure) instanceof PeerException refused
-                && PeerServer.saysNoHandler(refused)
+        PeerServer.saysNoHandler(failure)
             ? "it is still starting, or runs a release before 0.5.0"
             : Reason.of(failure);
     return new AuthorityReport.Node(StatusPage.place(member), null, false, reason);

@@ -228,9 +228,7 @@ public final class Reachability {
 
   /** Every release answers for its report once it has started. */
   private static String reason(Throwable refusal) {
-    return refusal instanceof PeerException peer && PeerServer.saysNoHandler(peer)
-        ? "it is starting"
-        : Reason.of(refusal);
+    return PeerServer.saysNoHandler(refusal) ? "it is starting" : Reason.of(refusal);
   }
 
   private boolean isRefusal(Member member, Throwable failure) {

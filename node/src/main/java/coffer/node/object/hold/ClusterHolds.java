@@ -1,10 +1,8 @@
 package coffer.node.object.hold;
 
-import coffer.kms.stage.StageFailure;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
-import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler;
 import coffer.node.peer.PeerServer;
 import java.nio.charset.StandardCharsets;
@@ -121,8 +119,7 @@ public final class ClusterHolds implements BlobsInUse, PeerHandler {
 
   /** A node has no holds if it is still starting, or runs release 0.4.0 or an earlier one. */
   private static boolean hasNoHolds(Throwable failed) {
-    return StageFailure.cause(failed) instanceof PeerException refused
-        && PeerServer.saysNoHandler(refused);
+    return PeerServer.saysNoHandler(failed);
   }
 
   private static byte[] encode(Collection<String> blobIds) {

@@ -1,9 +1,7 @@
 package coffer.node.storage.repair;
 
-import coffer.kms.stage.StageFailure;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
-import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler;
 import coffer.node.peer.PeerServer;
 import coffer.node.peer.placement.ClusterView;
@@ -111,9 +109,7 @@ final class RepairCalls {
    * such a node has no layout, so with a layout this is never assumed.
    */
   private boolean isEarlierRelease(Throwable failed) {
-    return StageFailure.cause(failed) instanceof PeerException refused
-        && PeerServer.saysNoHandler(refused)
-        && view.map().layouts().isEmpty();
+    return PeerServer.saysNoHandler(failed) && view.map().layouts().isEmpty();
   }
 
   private CompletableFuture<List<String>> call(
