@@ -94,6 +94,8 @@
     <!-- How many JVMs test side by side; the profile java-25 raises it. -->
     <forks>1</forks>
     <!-- The tests that run, as tag expressions of JUnit. The profile slow runs the complement, so no test is left out of both. -->
+    <!-- Surefire and Failsafe delete this folder of target when the tests end. The host folder of the tests' nodes is in it. -->
+    <tempDir>surefire</tempDir>
     <unit.tags>!slow</unit.tags>
     <it.tags>!slow</it.tags>
     <!-- For the modules whose integration tests are all slow. -->
@@ -408,9 +410,10 @@
               <LC_ALL>C.UTF-8</LC_ALL>
               <!-- .ci/tools installs the AWS CLI, boto3 and pytest here. -->
               <PATH>${maven.multiModuleProjectDirectory}/target/clients/bin:${env.PATH}:/usr/sbin</PATH>
+              <XDG_STATE_HOME>${project.build.directory}/${tempDir}/state</XDG_STATE_HOME>
             </environmentVariables>
-            <!-- The clients of the tests must not take the user's account or endpoint. -->
-            <excludedEnvironmentVariables>AWS_CA_BUNDLE,AWS_DEFAULT_PROFILE,AWS_ENDPOINT_URL_S3,AWS_PROFILE,AWS_REGION,AWS_SESSION_TOKEN</excludedEnvironmentVariables>
+            <!-- The clients of the tests must not take the user's account or endpoint, nor their nodes the user's host folder. -->
+            <excludedEnvironmentVariables>AWS_CA_BUNDLE,AWS_DEFAULT_PROFILE,AWS_ENDPOINT_URL_S3,AWS_PROFILE,AWS_REGION,AWS_SESSION_TOKEN,COFFER_HOST_FOLDER</excludedEnvironmentVariables>
           </configuration>
         </plugin>
         <plugin>
@@ -422,7 +425,9 @@
             <environmentVariables>
               <!-- The JVM encodes file names by the locale, and that of a container is often ASCII. -->
               <LC_ALL>C.UTF-8</LC_ALL>
+              <XDG_STATE_HOME>${project.build.directory}/${tempDir}/state</XDG_STATE_HOME>
             </environmentVariables>
+            <excludedEnvironmentVariables>COFFER_HOST_FOLDER</excludedEnvironmentVariables>
             <forkCount>${forks}</forkCount>
             <groups>${unit.tags}</groups>
             <trimStackTrace>false</trimStackTrace>

@@ -49,6 +49,22 @@ await_phase() {
   return "$status"
 }
 
+# Prints what the user's own host folders have. A test that leaves a key there would leave it for good.
+host_folders() {
+  local folder
+  for folder in "${COFFER_HOST_FOLDER:-}" "${XDG_STATE_HOME:+$XDG_STATE_HOME/coffer}" ~/.local/state/coffer; do
+    [[ ! -d "$folder" ]] || find "$folder" -mindepth 1
+  done | LC_ALL=C sort -u
+}
+
+# host_folders_unchanged FILE: fails if they have anything that is not in this earlier output of host_folders.
+host_folders_unchanged() {
+  local added
+  added=$(host_folders | LC_ALL=C comm -13 "$1" -)
+  [[ -z "$added" ]] || printf '%s\n' "run: a test or the build has written to the user's host folder:" "$added" >&2
+  [[ -z "$added" ]]
+}
+
 # Ends the phases that still run, and prints the times of the others.
 end_phases() {
   local group

@@ -223,5 +223,6 @@ def isolate(parent: Path | None) -> Path:
     if parent:
         parent.mkdir(parents=True, exist_ok=True)
     folder = Path(tempfile.mkdtemp(prefix=PROGRAM + "-", dir=parent)).resolve()
+    os.environ["COFFER_HOST_FOLDER"] = str(folder / "host")
     print(f"{PROGRAM}: drives and logs are in {folder}", flush=True)
     return folder

@@ -12,7 +12,7 @@ train() (
   trap '[[ -e "$cache" ]] || tail -n 3 "$scratch/errors" >&3; kill -KILL $(jobs -p); wait; rm -rf "$scratch" "$cache".new*' EXIT
   exec 3>&2 2> "$scratch/errors"
   unset COFFER_ROOT_PASSPHRASE COFFER_ROOT_ACCESS_KEY_ID COFFER_ROOT_SECRET_ACCESS_KEY COFFER_REGION COFFER_JOIN_TOKEN
-  export COFFER_SINGLE_NODE_ZONES=true
+  export COFFER_SINGLE_NODE_ZONES=true COFFER_HOST_FOLDER=$scratch/host XDG_STATE_HOME=$scratch/state
   # Below the ports that a system gives out by itself.
   port=$((20000 + RANDOM % 10000))
 

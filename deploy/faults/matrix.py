@@ -106,6 +106,7 @@ def run(cells: list[Cell], options: argparse.Namespace) -> int:
         tempfile.TemporaryDirectory(prefix="coffer-faults-") as folder,
         contextlib.closing(Cluster(launcher, Path(folder), options.drives)) as cluster,
     ):
+        os.environ["COFFER_HOST_FOLDER"] = str(cluster.folder / "host")
         logging.basicConfig(filename=cluster.folder / "checks.log", level=logging.INFO, format="%(asctime)s %(message)s")
         form(cluster, logs)
         print_row("CELL", "RESULT", "RESUMED", "STOPPED", "TOOK", "FAULT")

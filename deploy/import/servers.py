@@ -80,6 +80,7 @@ class Site:
         server = Server(self.folder / f"{name}.log", ready="coffer ready")
         server.command = [COFFER, "serve", "--data", str(self.folder / name), "--port", str(server.port)]
         server.environment = {"COFFER_ROOT_ACCESS_KEY_ID": server.key, "COFFER_ROOT_SECRET_ACCESS_KEY": server.secret}
+        server.environment["COFFER_HOST_FOLDER"] = str(self.folder / "host")
         return self.started(server)
 
     def started(self, server: Server) -> Server:

@@ -159,6 +159,7 @@ def configurations(store, folder):
 def main(suite, options):
     with tempfile.TemporaryDirectory(prefix="coffer-s3-tests-") as name:
         folder = pathlib.Path(name)
+        os.environ["COFFER_HOST_FOLDER"] = str(folder / "host")
         store = Store(folder)
         try:
             if options[:1] == ["--storage-node"]:

@@ -15,6 +15,8 @@ from waiting import Failure, Violation
 from disks.io_errors import IoErrors
 
 LAUNCHER = Path(__file__).with_name("node-host")
+# It has the host folder, and is saved and loaded together with the disks of the store.
+SYSTEM_DISK = "system"
 LOG_LINE = re.compile(r"\d{4}-\d\d-\d\d[T ]|\t")
 
 
@@ -51,6 +53,7 @@ class Host:
         # The caller's settings, which may name real drives, must not reach the commands.
         allowed = ("PATH", "HOME", "JAVA_HOME", "COFFER_JAVA_HOME", "COFFER_JAVA_OPTS", "COFFER_LOG_LEVEL")
         environment = {name: os.environ[name] for name in allowed if name in os.environ} | {"IO_ERRORS": str(self.io_errors.file)}
+        environment["XDG_STATE_HOME"] = str(self.folder / SYSTEM_DISK)
         with other_end, self.log.open("a") as log:
             self.process = subprocess.Popen(self.command, stdin=other_end.fileno(), stdout=log, stderr=log, env=environment)
 

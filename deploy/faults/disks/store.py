@@ -15,7 +15,7 @@ from cluster import PORTS, ZONE
 from waiting import Failure
 
 from disks.cells import Topology
-from disks.host import Exit, Host
+from disks.host import SYSTEM_DISK, Exit, Host
 
 MNT_DETACH = 2
 SIX_DISKS = ["data", "drive", "drive3", "drive4", "drive5", "drive6"]
@@ -82,7 +82,7 @@ class Store:
         return ["start", node, "--tls", f"--port={9001 + self.nodes.index(node)}", *self.place_options(node), *options]
 
     def create(self) -> None:
-        self.erase(*self.disks)
+        self.erase(SYSTEM_DISK, *self.disks)
         if self.topology == Topology.CLUSTER:
             output = self.host.coffer("init", *self.place_options("data")).require("init")
             printed = dict(line.split(" ", 1) for line in output.splitlines() if " " in line)
@@ -94,11 +94,11 @@ class Store:
 
     def save_template(self) -> None:
         self.template.mkdir(parents=True)
-        kernel.run("cp", "--archive", "--sparse=always", *(self.folder / disk for disk in self.disks), self.template)
+        kernel.run("cp", "--archive", "--sparse=always", *(self.folder / disk for disk in [SYSTEM_DISK, *self.disks]), self.template)
 
     def load_template(self) -> None:
-        self.erase(*self.disks)
-        kernel.run("cp", "--archive", *(self.template / disk for disk in self.disks), self.folder)
+        self.erase(SYSTEM_DISK, *self.disks)
+        kernel.run("cp", "--archive", *(self.template / disk for disk in [SYSTEM_DISK, *self.disks]), self.folder)
         self.client = RootClient(self.template / "data")
 
     def erase(self, *disks: str) -> None:

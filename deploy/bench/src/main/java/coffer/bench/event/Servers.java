@@ -21,8 +21,8 @@ public final class Servers implements AutoCloseable {
    * @param coffer the launcher
    */
   public Servers(Path coffer, Path parent) throws IOException {
-    this.coffer = new Launcher(coffer, root);
     this.group = new ServerGroup(parent, "coffer-bench-events");
+    this.coffer = new Launcher(coffer, root, group.folder());
   }
 
   public Path folder() {

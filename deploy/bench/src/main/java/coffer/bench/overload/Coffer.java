@@ -125,7 +125,7 @@ public record Coffer(String name, Path launcher) implements Store {
     var collections = cluster.heap(node).jvmOption();
     // Beside MinIO the address is not loopback, but only the benchmark's namespace reaches it.
     var options = String.join(" ", pauses, collections, "-Dcoffer.private-network=true");
-    var command = new Launcher(launcher, cluster.root()).prebuilt(options, words);
+    var command = new Launcher(launcher, cluster.root(), cluster.folder()).prebuilt(options, words);
     command.environment().put("COFFER_MEMORY", cluster.setup().budgetMib() + "MiB");
     return command;
   }

@@ -30,7 +30,7 @@ public final class LocalCluster implements AutoCloseable {
    */
   public LocalCluster(ScalePlan plan, int nodes, Credentials root)
       throws IOException, InterruptedException {
-    this.launcher = new Launcher(plan.launcher(), root);
+    this.launcher = new Launcher(plan.launcher(), root, plan.folder());
     this.data = plan.folder().resolve(nodes + "-nodes");
     this.nodes = nodes;
     this.port = plan.port();

@@ -9,8 +9,9 @@ import java.util.UUID;
  * The command {@code coffer} of a checkout.
  *
  * @param root the credentials that its new stores get
+ * @param folder of the run, in which the nodes have their host folder
  */
-public record Launcher(Path command, Credentials root) {
+public record Launcher(Path command, Credentials root, Path folder) {
   /** What a node prints before its URL, once it serves. */
   public static final String READY = "coffer ready ";
 
@@ -36,6 +37,7 @@ public record Launcher(Path command, Credentials root) {
     builder.command().addAll(words);
     builder.environment().put("COFFER_ROOT_ACCESS_KEY_ID", root.accessKeyId());
     builder.environment().put("COFFER_ROOT_SECRET_ACCESS_KEY", root.secret());
+    builder.environment().put("COFFER_HOST_FOLDER", folder.resolve("host").toString());
     builder.environment().put("COFFER_SINGLE_NODE_ZONES", "true");
     builder.environment().put("COFFER_SIMULATED_ZONES", "true");
     return builder;

@@ -26,7 +26,7 @@ final class ServedStore implements AutoCloseable {
   record Commands(Launcher launcher, Path data, Path log) {
     /** For a new store in the folder, with its log beside it. */
     static Commands in(Path folder, Path coffer) {
-      var launcher = new Launcher(coffer, Launcher.newRoot());
+      var launcher = new Launcher(coffer, Launcher.newRoot(), folder);
       return new Commands(launcher, folder.resolve("data"), folder.resolve("log"));
     }
 

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,8 +18,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * otherwise {@code coffer init} creates the first node, and the others join it.
  *
  * <p>The folder of a run contains, for example, {@code z1n1/}, the node's disk with its data folder
- * {@code data/}; {@code logs/z1n1.log}, its output; and {@code clocks/z1n1}, the offset of its
- * clock in milliseconds.
+ * {@code data/}; {@code host/}, the host folder of all nodes; {@code logs/z1n1.log}, its output;
+ * and {@code clocks/z1n1}, the offset of its clock in milliseconds.
  *
  * <p>Only one thread at a time may start, stop or signal processes.
  */
@@ -45,8 +46,15 @@ public final class LocalCluster implements ClusterUnderTest {
       Map<String, String> environment,
       boolean namespaces) {
     public Settings {
-      environment = Map.copyOf(environment);
+      var variables = new HashMap<>(environment);
+      variables.putAll(hostFolderIn(folder));
+      environment = Map.copyOf(variables);
     }
+  }
+
+  /** Returns the variable by which nodes keep their keys in this folder, and not in the user's. */
+  static Map<String, String> hostFolderIn(Path folder) {
+    return Map.of("COFFER_HOST_FOLDER", folder.toAbsolutePath().resolve("host").toString());
   }
 
   private final List<String> hungStops = new CopyOnWriteArrayList<>();

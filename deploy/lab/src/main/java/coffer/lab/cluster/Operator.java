@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
@@ -136,7 +135,7 @@ public final class Operator {
   /**
    * Creates another, standalone store on loopback, which runs during the visit.
    *
-   * @param folder for its data folder, which is returned, and its log
+   * @param folder for its data folder, which is returned, its host folder and its log
    */
   public Path createStore(Path folder, String zone, Visit visit)
       throws IOException, InterruptedException {
@@ -154,7 +153,9 @@ public final class Operator {
             "0");
     var process =
         NodeProcess.launch(
-            cluster.product().words(List.of(), arguments), Map.of(), folder.resolve("node.log"));
+            cluster.product().words(List.of(), arguments),
+            LocalCluster.hostFolderIn(folder),
+            folder.resolve("node.log"));
     var removal = new Thread(process::requestStop, "other-store-removal");
     Runtime.getRuntime().addShutdownHook(removal);
     try {
