@@ -172,12 +172,13 @@ spec:
             - { name: calls, containerPort: 7350 }
             - { name: raft, containerPort: 7351 }
             - { name: actors, containerPort: 7352 }
-          # Includes the time in which a new node waits for its join token.
+          # A week: before it listens, a node may wait for its join token, or read its whole index to rotate the root key.
+          # A restart would only begin that again.
           startupProbe:
             httpGet: { path: /-/live, port: s3, scheme: {{ $probeScheme }} }
             periodSeconds: 5
             timeoutSeconds: 5
-            failureThreshold: 120
+            failureThreshold: 120960
           livenessProbe:
             httpGet: { path: /-/live, port: s3, scheme: {{ $probeScheme }} }
             periodSeconds: 10

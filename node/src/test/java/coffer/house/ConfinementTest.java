@@ -2,6 +2,7 @@ package coffer.house;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,6 +39,12 @@ final class ConfinementTest {
         assertEquals(List.of(), faults(Files.readAllLines(unit)), unit.toString());
       }
     }
+  }
+
+  @Test
+  void rejectedPinEndsTheService() throws IOException {
+    var unit = Files.readAllLines(Path.of("../deploy/package/debian/coffer.service"));
+    assertTrue(unit.contains("RestartPreventExitStatus=77"));
   }
 
   @Test

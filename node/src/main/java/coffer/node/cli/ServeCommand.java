@@ -61,7 +61,7 @@ public final class ServeCommand implements Runnable {
     System.out.println("coffer: data in " + settings.data());
     var systemd = SystemdNotifier.ofThisProcess();
     var running = new NodeSupervisor(configuration, OffsetClock.system());
-    var started = start(running, settings);
+    var started = start(running, settings, systemd);
     BoundedWaitOutput.wrapStandardError();
     var drain = configuration.endpoint().drain().total();
     Runtime.getRuntime()
@@ -116,10 +116,10 @@ public final class ServeCommand implements Runnable {
     return "coffer: console at " + url + ConsoleRedirect.PATH;
   }
 
-  private Node.Started start(NodeSupervisor node, NodeSettings settings) {
+  private Node.Started start(NodeSupervisor node, NodeSettings settings, SystemdNotifier systemd) {
     var idFile = options.clusterIdFile();
     Node.Started started;
-    try {
+    try (var _ = StartProgress.reportedTo(systemd)) {
       started = node.start();
     } catch (StartException refusal) {
       throw idFile.map(file -> file.explained(refusal, settings)).orElse(refusal);

@@ -40,6 +40,9 @@ final class SystemdNotifier {
   /** The time that a node may take to stop, apart from its drain. */
   private static final Duration STOP_MAX = Duration.ofMinutes(2);
 
+  /** The time that a start may go on without any sign of work. */
+  private static final Duration IDLE_START_MAX = Duration.ofMinutes(10);
+
   private final Optional<String> socket;
 
   /**
@@ -56,6 +59,11 @@ final class SystemdNotifier {
   /** Whether systemd started this process: then its journal keeps what the process prints. */
   boolean isPresent() {
     return socket.isPresent();
+  }
+
+  /** Asks systemd to wait for the start, even beyond the unit's TimeoutStartSec. */
+  void stillStarting() {
+    send("EXTEND_TIMEOUT_USEC=" + TimeUnit.MICROSECONDS.convert(IDLE_START_MAX));
   }
 
   void ready() {

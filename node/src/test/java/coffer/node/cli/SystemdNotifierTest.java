@@ -16,7 +16,7 @@ final class SystemdNotifierTest {
       socket_ = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)
       socket_.bind(sys.argv[1].replace("@", "\\0"))
       print("bound", flush=True)
-      for _ in range(2):
+      for _ in range(3):
           print(socket_.recv(100).decode(), flush=True)
       """;
 
@@ -32,8 +32,10 @@ final class SystemdNotifierTest {
       try (var heard = listener.inputReader()) {
         assertEquals("bound", heard.readLine());
         var systemd = new SystemdNotifier(Optional.of(name));
+        systemd.stillStarting();
         systemd.ready();
         systemd.stopping(Duration.ofMinutes(8));
+        assertEquals("EXTEND_TIMEOUT_USEC=600000000", heard.readLine());
         assertEquals("READY=1", heard.readLine());
         assertEquals("STOPPING=1", heard.readLine());
         assertEquals("EXTEND_TIMEOUT_USEC=600000000", heard.readLine());
