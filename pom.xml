@@ -410,6 +410,7 @@
               <LC_ALL>C.UTF-8</LC_ALL>
               <!-- .ci/tools installs the AWS CLI, boto3 and pytest here. -->
               <PATH>${maven.multiModuleProjectDirectory}/target/clients/bin:${env.PATH}:/usr/sbin</PATH>
+              <COFFER_ROOT_KEY_SAVED>true</COFFER_ROOT_KEY_SAVED>
               <XDG_STATE_HOME>${project.build.directory}/${tempDir}/state</XDG_STATE_HOME>
             </environmentVariables>
             <!-- The clients of the tests must not take the user's account or endpoint, nor their nodes the user's host folder. -->
@@ -425,6 +426,7 @@
             <environmentVariables>
               <!-- The JVM encodes file names by the locale, and that of a container is often ASCII. -->
               <LC_ALL>C.UTF-8</LC_ALL>
+              <COFFER_ROOT_KEY_SAVED>true</COFFER_ROOT_KEY_SAVED>
               <XDG_STATE_HOME>${project.build.directory}/${tempDir}/state</XDG_STATE_HOME>
             </environmentVariables>
             <excludedEnvironmentVariables>COFFER_HOST_FOLDER</excludedEnvironmentVariables>

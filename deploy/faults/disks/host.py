@@ -53,7 +53,7 @@ class Host:
         # The caller's settings, which may name real drives, must not reach the commands.
         allowed = ("PATH", "HOME", "JAVA_HOME", "COFFER_JAVA_HOME", "COFFER_JAVA_OPTS", "COFFER_LOG_LEVEL")
         environment = {name: os.environ[name] for name in allowed if name in os.environ} | {"IO_ERRORS": str(self.io_errors.file)}
-        environment["XDG_STATE_HOME"] = str(self.folder / SYSTEM_DISK)
+        environment |= {"XDG_STATE_HOME": str(self.folder / SYSTEM_DISK), "COFFER_ROOT_KEY_SAVED": "true"}
         with other_end, self.log.open("a") as log:
             self.process = subprocess.Popen(self.command, stdin=other_end.fileno(), stdout=log, stderr=log, env=environment)
 

@@ -38,6 +38,7 @@ public record Launcher(Path command, Credentials root, Path folder) {
     builder.environment().put("COFFER_ROOT_ACCESS_KEY_ID", root.accessKeyId());
     builder.environment().put("COFFER_ROOT_SECRET_ACCESS_KEY", root.secret());
     builder.environment().put("COFFER_HOST_FOLDER", folder.resolve("host").toString());
+    builder.environment().put("COFFER_ROOT_KEY_SAVED", "true");
     builder.environment().put("COFFER_SINGLE_NODE_ZONES", "true");
     builder.environment().put("COFFER_SIMULATED_ZONES", "true");
     return builder;
