@@ -17,7 +17,11 @@ final class FoundRows {
   private static final Pattern MATERIAL =
       Pattern.compile("\\{\"id\":\"([0-9a-f]{64})\",\"sealed\":\"([A-Za-z0-9+/=]{56})\"");
 
-  /** The size of a ciphertext blob without its key's ARN and its ciphertext. */
+  /** The beginning of a ciphertext blob of either version. */
+  private static final Pattern BLOB =
+      Pattern.compile("[\\x01\\x02]..(arn:aws:kms:|coffer:store)", Pattern.DOTALL);
+
+  /** The least size of a ciphertext blob without its key's ARN and its ciphertext. */
   private static final int BLOB_FIXED_BYTES = 63;
 
   record Material(String id, String sealed) {}
@@ -47,10 +51,8 @@ final class FoundRows {
       if (file[at + 1] == 0 || file[at + 1] == 1) {
         attempt(() -> extents.add(extent(afterFlag)));
       }
-      if (text.startsWith("arn:aws:kms:", at + 3) || text.startsWith("coffer:store", at + 3)) {
-        searchSealedKey(file, at);
-      }
     }
+    BLOB.matcher(text).results().forEach(blob -> searchSealedKey(file, blob.start()));
   }
 
   /** A sealed key ends with its blob, so its beginning is found by going backwards. */

@@ -43,6 +43,23 @@ final class Primitives {
     return decrypt("GCM", key, new GCMParameterSpec(128, nonce), authenticated, ciphertext);
   }
 
+  /** Decrypts a salted record, whose salt follows a header. */
+  static Optional<byte[]> salted(
+      byte[] secret, byte[] label, byte[] sealed, int headerBytes, byte[] context) {
+    int textAt = headerBytes + 16;
+    var info = concat(label, Arrays.copyOfRange(sealed, headerBytes, textAt));
+    try {
+      return gcm(
+          KDF.getInstance("HKDF-SHA256")
+              .deriveData(HKDFParameterSpec.expandOnly(new SecretKeySpec(secret, "AES"), info, 32)),
+          new byte[12],
+          concat(Arrays.copyOf(sealed, textAt), context),
+          Arrays.copyOfRange(sealed, textAt, sealed.length));
+    } catch (GeneralSecurityException unsupported) {
+      throw new IllegalStateException(unsupported);
+    }
+  }
+
   /** Encrypts or decrypts the beginning of a GCM message, without its tag. */
   static byte[] gcmWithoutTag(byte[] key, byte[] nonce, byte[] text) {
     return decrypt("CTR", key, new IvParameterSpec(concat(nonce, u32(2))), null, text)

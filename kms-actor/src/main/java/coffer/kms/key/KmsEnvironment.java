@@ -10,6 +10,7 @@ import coffer.kms.ring.KeyTable;
 import coffer.policy.PolicySyntaxException;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** The dependencies shared by all KMS operations. */
@@ -68,17 +69,22 @@ public record KmsEnvironment(
 
   public static KmsEnvironment of(
       KeyRing ring, MaterialSealer sealer, SecureRandom random, Clock clock, String region) {
-    return of(ring, sealer, random, clock, region, new PrincipalBinding(ring));
+    return of(ring, sealer, random, clock, region, new PrincipalBinding(ring), () -> true);
   }
 
-  /** An environment with the given binding for the principals of key policies and grants. */
+  /**
+   * An environment with the given binding for the principals of key policies and grants.
+   *
+   * @param allReadSalts whether all nodes can read version 2 of {@link CiphertextBlob}
+   */
   public static KmsEnvironment of(
       KeyRing ring,
       MaterialSealer sealer,
       SecureRandom random,
       Clock clock,
       String region,
-      PrincipalBinding principals) {
+      PrincipalBinding principals,
+      BooleanSupplier allReadSalts) {
     var arns = new Arns(region);
     var table = new KeyTable(ring);
     var grants = new GrantTable(ring, principals);
@@ -101,7 +107,7 @@ public record KmsEnvironment(
         grants,
         tokens,
         new KeyRingTransaction(table),
-        new SymmetricKeys(sealer, random),
+        new SymmetricKeys(sealer, random, allReadSalts),
         new KeySecrets(key -> sealer.open(key.current().sealed(), key.arn(), key.current().id())),
         new KeyMaterialGenerator(sealer, random, clock),
         sealer,

@@ -12,6 +12,7 @@ import coffer.kms.key.KmsException;
 import coffer.kms.key.KmsException.Code;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -51,6 +52,32 @@ final class EncryptDecryptTest {
         kms.refused(Code.InvalidCiphertextException, cut);
       }
     }
+  }
+
+  @Test
+  void writesTheOldFormOnlyWhileANodeNeedsItAndOpensBoth() {
+    var context = Map.of("a", "1");
+    kms.allReadSalts = false;
+    var old = kms.encrypt(key, "secret", context);
+    kms.allReadSalts = true;
+    var salted = kms.encrypt(key, "secret", context);
+
+    assertEquals(1, old[0]);
+    assertEquals(2, salted[0]);
+    assertEquals(old.length + 4, salted.length);
+    for (var blob : List.of(old, salted)) {
+      assertEquals("secret", kms.decrypt(blob, context));
+      kms.refused(Code.InvalidCiphertextException, decryption(blob, Map.of()));
+      var ofOtherVersion = blob.clone();
+      ofOtherVersion[0] ^= 3;
+      kms.refused(Code.InvalidCiphertextException, decryption(ofOtherVersion, context));
+    }
+  }
+
+  @Test
+  void largestPlaintextGivesACiphertextThatDecryptAccepts() {
+    var largest = "x".repeat(4096);
+    assertEquals(largest, kms.decrypt(kms.encrypt(key, largest, Map.of()), Map.of()));
   }
 
   @Test

@@ -3,6 +3,7 @@ package coffer.kms.operation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import coffer.iam.binding.PrincipalBinding;
 import coffer.kms.key.KeyHolds;
 import coffer.kms.key.KeyMetadata;
 import coffer.kms.key.KmsCallContext;
@@ -44,10 +45,19 @@ public final class KmsFixture {
   /** What holds keys from now on. */
   public KeyHolds holds = KeyHolds.NONE;
 
+  /** False as in a cluster that has a node of release 0.5.0. */
+  public boolean allReadSalts = true;
+
   public final KmsService service =
       new KmsService(
           KmsEnvironment.of(
-                  ring, new RootKeySealer(RootKey.copyOf(new byte[32])), random, clock, REGION)
+                  ring,
+                  new RootKeySealer(RootKey.copyOf(new byte[32])),
+                  random,
+                  clock,
+                  REGION,
+                  new PrincipalBinding(ring),
+                  () -> allReadSalts)
               .with(arns -> holds.find(arns)),
           heard::add);
 

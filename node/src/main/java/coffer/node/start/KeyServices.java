@@ -40,6 +40,7 @@ import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.index.FeatureCheck;
 import coffer.node.object.lifecycle.LockedObjectKeys;
+import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.tls.EndpointTls;
 import coffer.node.runtime.clock.CutOffTime;
@@ -168,7 +169,8 @@ final class KeyServices {
                     random,
                     base.time().dates(),
                     settings.region(),
-                    identities.binding())
+                    identities.binding(),
+                    () -> index.level().reached(FeatureLevel.SECRECY))
                 .with(holds),
             calls);
     var admin =
