@@ -78,8 +78,10 @@ public final class StoreReader {
 
   /** Learns the keys in these folders, and decrypts what they hold with all keys known so far. */
   public Findings read(List<Path> folders) throws IOException {
+    var log = new LogEntries(rootKey, groups(folders));
     for (var folder : folders) {
       forEachFile(folder, (path, file) -> rows.search(file));
+      forEachFile(folder, (path, file) -> rows.search(log.changesIn(file)));
     }
     var byBeginning = new HashMap<Long, Segment>();
     // Looking every position up in the map would be too slow, so its last 16 bits are tested first.
@@ -114,6 +116,24 @@ public final class StoreReader {
     return found;
   }
 
+  /** The names of the groups, from which the keys of the index are derived. */
+  private static Set<String> groups(List<Path> folders) throws IOException {
+    var groups = new HashSet<>(Set.of("region", "objects"));
+    for (var folder : folders) {
+      forEachFile(
+          folder,
+          (path, file) -> {
+            if (path.endsWith("identity")) {
+              new String(file, US_ASCII)
+                  .lines()
+                  .filter(line -> line.startsWith("zone="))
+                  .forEach(line -> groups.add(line.replace('=', '/')));
+            }
+          });
+    }
+    return groups;
+  }
+
   /**
    * The ids of the materials of a KMS key that the reader has found, and that its root key opens.
    */
@@ -143,11 +163,18 @@ public final class StoreReader {
             HEX.formatHex(blob, 3 + arnBytes, 35 + arnBytes))
         .flatMap(
             key ->
-                Primitives.gcm(
-                    key,
-                    copyOfRange(blob, textAt - 12, textAt),
-                    authenticated,
-                    copyOfRange(blob, textAt, blob.length)));
+                blob[0] == 2
+                    ? Primitives.salted(
+                        key,
+                        utf8("coffer/kms-use/v2"),
+                        blob,
+                        35 + arnBytes,
+                        HEX.parseHex(sealed.context()))
+                    : Primitives.gcm(
+                        key,
+                        copyOfRange(blob, textAt - 12, textAt),
+                        authenticated,
+                        copyOfRange(blob, textAt, blob.length)));
   }
 
   /** Tries each opened key with each bucket, because a row that was found has lost its row key. */

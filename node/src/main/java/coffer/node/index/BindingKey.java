@@ -22,6 +22,11 @@ public interface BindingKey {
     return List.of();
   }
 
+  /** Which root key all nodes have: 0 for the present one, 1 for the one before, and so on. */
+  default int sharedAge() {
+    return 0;
+  }
+
   /** A row of the key ring with its secrets moved away from earlier root keys; of equal length. */
   default Row rewrapped(Row row) {
     return row;

@@ -1,6 +1,8 @@
 package coffer.node.index;
 
 import coffer.node.index.checkpoint.RowKeyring;
+import coffer.node.index.database.EntryCipher;
+import coffer.node.index.database.EntryGuard.Readers;
 import coffer.node.index.database.IndexRows;
 import coffer.node.index.database.RowGuard;
 import coffer.node.index.log.DamagedLogException;
@@ -9,6 +11,9 @@ import coffer.node.index.row.ForgedRowException;
 import coffer.node.index.row.KeyRingCodec;
 import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowKeys;
+import coffer.node.peer.level.ClusterLevel;
+import coffer.node.peer.level.FeatureLevel;
+import coffer.node.peer.level.Levels;
 import coffer.worker.Workers;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,6 +34,8 @@ final class BoundRows implements AutoCloseable {
 
   /** Limit of refusals kept until the first listener registers. */
   private static final int PENDING_MAX = 64;
+
+  private static final int ENTRY_KEY_BYTES = 32;
 
   private final Optional<BindingKey> key;
   private final List<Consumer<RefusedRow>> listeners = new ArrayList<>();
@@ -98,14 +105,14 @@ final class BoundRows implements AutoCloseable {
   }
 
   /**
-   * Opens the logs of a standalone node and turns on the authentication of their entries, since
-   * changes lost from the rows in a crash exist only in the log.
+   * Opens the logs of a standalone node and turns on the linking of their entries, since changes
+   * lost from the rows in a crash exist only in the log.
    *
    * @throws DamagedLogException also when the log holds entries that this node did not write
    */
   StandaloneLogs openAlone(Path raft, Map<String, IndexRows> rows) {
     key.ifPresent(
-        known -> rows.forEach((group, of) -> of.chain(entryKey(group), known.allBound())));
+        known -> rows.forEach((group, of) -> of.chain(entryCipher(group), known.allBound())));
     try {
       var logs = StandaloneLogs.open(raft, rows);
       rows.values().forEach(IndexRows::replayed);
@@ -115,9 +122,38 @@ final class BoundRows implements AutoCloseable {
     }
   }
 
-  /** The key that authenticates the entries of a standalone node's log. */
-  byte[] entryKey(String group) {
-    return key.orElseThrow().derive("coffer/index-entries/v1/" + group, RowBinding.KEY_BYTES);
+  /**
+   * Turns on the encryption of log entries in a cluster, for when all nodes can read them. Call it
+   * before the logs are opened.
+   */
+  void encryptEntries(Map<String, IndexRows> rows, ClusterLevel level) {
+    if (key.isPresent()) {
+      rows.forEach(
+          (group, of) ->
+              of.entryGuard().inCluster(entryCipher(group), () -> readers(group, level.levels())));
+    }
+  }
+
+  /**
+   * A leader of the region has all its rows, so one without members is founding the cluster, with
+   * the level of this release. The leader of another group may just be waiting for those rows.
+   */
+  static Readers readers(String group, Levels levels) {
+    if (levels.members().isEmpty()) {
+      return group.equals(BucketGroups.REGION) ? Readers.ENCRYPTED : Readers.UNKNOWN;
+    }
+    return levels.cluster() >= FeatureLevel.SECRECY.number() ? Readers.ENCRYPTED : Readers.PLAIN;
+  }
+
+  /** The keys of a group's log entries. */
+  EntryCipher entryCipher(String group) {
+    var known = key.orElseThrow();
+    var purpose = "coffer/index-entries/v2/" + group;
+    var keys = new ArrayList<byte[]>();
+    keys.add(known.derive(purpose, ENTRY_KEY_BYTES));
+    keys.addAll(known.deriveEarlier(purpose, ENTRY_KEY_BYTES));
+    return new EntryCipher(
+        keys, known::sharedAge, known.derive("coffer/index-entries/v1/" + group, ENTRY_KEY_BYTES));
   }
 
   /** Whether rows of an older release may still lack a code. */

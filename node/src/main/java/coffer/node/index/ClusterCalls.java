@@ -84,6 +84,7 @@ final class ClusterCalls {
     calls = new DispatchedPeerCalls(settings.calls(), answers);
     var region = Objects.requireNonNull(rows.get(BucketGroups.REGION));
     members = new ReplicatedMembers(settings.self(), region, settings.addresses());
+    bound.encryptEntries(rows, members.level());
     view = new ReplicatedView(members, members::chosen, region);
     members.onChange(_ -> view.refresh());
     transfers =

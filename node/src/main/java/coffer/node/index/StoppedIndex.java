@@ -2,7 +2,6 @@ package coffer.node.index;
 
 import coffer.kms.ring.KeyRing.Row;
 import coffer.kms.stage.Reason;
-import coffer.node.index.database.EntryChain;
 import coffer.node.index.database.IndexRows;
 import coffer.node.index.database.RowCache;
 import coffer.node.index.database.SavedRows;
@@ -135,7 +134,7 @@ public final class StoppedIndex {
         var keys =
             new GroupKeys(
                 bound.bindings(group).getFirst(),
-                new EntryChain(bound.entryKey(group)),
+                bound.entryCipher(group),
                 otherNodes.isEmpty() && key.allBound());
         groups.add(new GroupRecovery(folder.getValue(), log, keys));
       }
@@ -222,11 +221,15 @@ public final class StoppedIndex {
   }
 
   /**
-   * Rewraps the secrets in the entries of the log. They mean what they meant, so replicas may
-   * differ in this. A standalone node must have {@linkplain #settle applied} them all.
+   * Moves the entries of all logs, and the secrets in them, under the present key. They mean what
+   * they meant, so replicas may differ in this. A standalone node must have {@linkplain #settle
+   * applied} them all.
    */
   public void rewrapLog() throws IOException {
-    LogRewrite.run(raft, REGION, this::rewrapped);
+    for (var group : folders.keySet()) {
+      var cipher = bound.entryCipher(group);
+      LogRewrite.run(raft, group, entry -> cipher.rewritten(entry, this::rewrapped));
+    }
   }
 
   private byte[] rewrapped(byte[] entry) {

@@ -42,6 +42,11 @@ public final class FolderBinding implements BindingKey {
   }
 
   @Override
+  public int sharedAge() {
+    return rootKey.rotation().sharedAge();
+  }
+
+  @Override
   public Row rewrapped(Row row) {
     return new RingSecrets(rootKey).rewrapped(row);
   }

@@ -148,7 +148,7 @@ final class Receiver {
           received.applied().index(),
           (at, entry) -> {
             if (at.index() <= reached) {
-              received.apply(at, entry);
+              received.apply(at, replica.rows().entryGuard().plain(entry));
             }
             progress.advance(source.node(), Step.ENTRIES, 0);
           });

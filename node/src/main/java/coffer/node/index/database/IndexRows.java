@@ -49,6 +49,7 @@ public final class IndexRows implements LogApplier, AutoCloseable {
   private final SharedDatabase database;
   private final RowGuard guard;
   private final RowHealth health = new RowHealth();
+  private final EntryGuard entryGuard = new EntryGuard();
   private final RowWrites writes;
   private final ConfigurationRows configuration = new ConfigurationRows();
   private final BucketCounters counters;
@@ -64,8 +65,6 @@ public final class IndexRows implements LogApplier, AutoCloseable {
   private final List<Runnable> reloads = new CopyOnWriteArrayList<>();
   private volatile LogPosition applied;
   private volatile LogPosition durable;
-  private volatile Optional<EntryChain> chain = Optional.empty();
-  private volatile boolean replaying;
   private volatile LoggedEntries log = LoggedEntries.NONE;
 
   /** Opens the rows with a small cache of their own and without authentication. */
@@ -124,6 +123,7 @@ public final class IndexRows implements LogApplier, AutoCloseable {
       var position = storedPosition(use.rocks());
       counters.load(use.rocks(), position);
       list.load(use.rocks(), position);
+      entryGuard.load(use.rocks(), guard);
       return position;
     } catch (RocksDBException | CorruptRowException unread) {
       database.close();
@@ -139,13 +139,12 @@ public final class IndexRows implements LogApplier, AutoCloseable {
   public void attach(LoggedEntries files) {
     log =
         (after, last, visitor) ->
-            files.forEach(
-                after,
-                last,
-                chain
-                    .filter(_ -> !guard.binds())
-                    .map(known -> known.verifying(after, visitor))
-                    .orElse(visitor));
+            files.forEach(after, last, entryGuard.decrypting(after, !guard.binds(), visitor));
+  }
+
+  /** The encryption of the group's log entries. */
+  public EntryGuard entryGuard() {
+    return entryGuard;
   }
 
   /** The second copy of the rows of keys, identities and buckets. */
@@ -210,20 +209,18 @@ public final class IndexRows implements LogApplier, AutoCloseable {
   }
 
   /**
-   * Authenticates log entries from now on; for a standalone node.
+   * Encrypts and links log entries from now on; for a standalone node.
    *
-   * @param key for this group's entries alone
-   * @param demanded whether entries already in the log must be authenticated
+   * @param demanded whether entries already in the log must be linked
    */
-  public void chain(byte[] key, boolean demanded) {
-    chain = Optional.of(new EntryChain(key));
-    replaying = demanded;
+  public void chain(EntryCipher keys, boolean demanded) {
+    entryGuard.alone(keys, demanded);
     hashes().turnOff();
   }
 
   /** Marks the end of the replay: later entries do not come from the disk. */
   public void replayed() {
-    replaying = false;
+    entryGuard.replayed();
     copyVitalRowsWhile(() -> true);
   }
 
@@ -234,8 +231,7 @@ public final class IndexRows implements LogApplier, AutoCloseable {
 
   /** Encodes the log entry for the changes; for callers that propose one at a time. */
   public byte[] entry(RowChanges changes) {
-    var encoded = changes.encode();
-    return chain.map(known -> known.proven(encoded, applied.index())).orElse(encoded);
+    return entryGuard.encode(changes, applied.index());
   }
 
   @Override
@@ -243,10 +239,7 @@ public final class IndexRows implements LogApplier, AutoCloseable {
     if (entry.length == 0) {
       return;
     }
-    if (replaying) {
-      chain.orElseThrow().verify(entry, applied.index());
-    }
-    var changes = RowChanges.decode(entry);
+    var changes = entryGuard.decode(entry, applied.index());
     while (!write(at, changes)) {
       // Wait for the replacement of the rows, which may already include the entry.
       health.awaitWhole();
@@ -272,6 +265,7 @@ public final class IndexRows implements LogApplier, AutoCloseable {
     }
     if (at.index() > applied.index()) {
       entries.write(rocks, applied.index(), at, changes);
+      entryGuard.applied(changes);
       applied = at;
       vitalRows.applied(changes);
     }

@@ -27,6 +27,13 @@ public record ErasedGroup(
 
   /** Deletes the log files with the entries that have been applied so far. */
   void eraseLog(Waiter waiter) throws IOException {
+    if (rows.entryGuard().awaitsEncryption()) {
+      // A leader that has not heard of the feature level yet would go on with plain entries.
+      catchUp(waiter);
+      if (rows.entryGuard().awaitsEncryption()) {
+        throw new IOException("the leader of a group does not encrypt its log yet");
+      }
+    }
     long applied = rows.applied().index();
     long last = log.closeSegment();
     if (last < applied) {

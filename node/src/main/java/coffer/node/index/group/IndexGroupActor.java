@@ -184,6 +184,8 @@ final class IndexGroupActor {
         batch.outcomes().forEach(outcome -> refuse(outcome.answer()));
       } else if (batch.changes().isEmpty()) {
         confirm(batch, leadership.term());
+      } else if (!rows.entryGuard().mayPropose()) {
+        batch.outcomes().forEach(outcome -> refuse(outcome.answer()));
       } else {
         inFlight = Optional.of(batch);
         context.pipeToSelf(

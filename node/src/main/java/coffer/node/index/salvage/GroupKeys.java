@@ -1,12 +1,12 @@
 package coffer.node.index.salvage;
 
-import coffer.node.index.database.EntryChain;
+import coffer.node.index.database.EntryCipher;
 import coffer.node.index.row.RowBinding;
 
 /**
  * The keys that authenticate the rows and the log entries of one group.
  *
- * @param required false if the log may have entries without a code, as in a cluster or from an
+ * @param required false if the log may have entries without a link, as in a cluster or from an
  *     earlier release
  */
-public record GroupKeys(RowBinding rows, EntryChain entries, boolean required) {}
+public record GroupKeys(RowBinding rows, EntryCipher entries, boolean required) {}

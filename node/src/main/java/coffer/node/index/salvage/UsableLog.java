@@ -111,7 +111,7 @@ final class UsableLog {
     forEachAuthentic(
         (span, entry) -> {
           if (span.last > after && entry.length > 0) {
-            visitor.changes(span.last, RowChanges.decode(entry));
+            visitor.changes(span.last, RowChanges.decode(keys.entries().changes(entry)));
           }
         });
     if (entries != expected) {

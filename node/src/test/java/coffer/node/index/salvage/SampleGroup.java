@@ -2,7 +2,7 @@ package coffer.node.index.salvage;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import coffer.node.index.database.EntryChain;
+import coffer.node.index.database.EntryCipher;
 import coffer.node.index.database.IndexRows;
 import coffer.node.index.database.RowCache;
 import coffer.node.index.database.RowGuard;
@@ -29,6 +29,8 @@ final class SampleGroup implements AutoCloseable {
   static final String BUCKET_ID = Samples.id(1);
   private static final String NAME = "region";
   private static final byte[] KEY = new byte[RowBinding.KEY_BYTES];
+  private static final EntryCipher ENTRIES =
+      new EntryCipher(List.of(new byte[32]), () -> 0, new byte[32]);
 
   final IndexRows rows;
   private final RowCache cache = new RowCache(1 << 20);
@@ -38,7 +40,7 @@ final class SampleGroup implements AutoCloseable {
     StoppedRows.requireEntries(data.resolve("rows"), log(data).entries().purged());
     rows = new IndexRows(data.resolve("rows"), cache, RowGuard.of(new RowBinding(KEY), true));
     try {
-      rows.chain(KEY, true);
+      rows.chain(ENTRIES, true);
       logs = StandaloneLogs.open(data.resolve("raft"), Map.of(NAME, rows));
       rows.replayed();
     } catch (RuntimeException refused) {
@@ -54,7 +56,7 @@ final class SampleGroup implements AutoCloseable {
   /** Recovers a stopped group if it is damaged, and returns the report. */
   static List<String> recover(Path data) throws IOException {
     var report = new ArrayList<String>();
-    var keys = new GroupKeys(new RowBinding(KEY), new EntryChain(KEY), true);
+    var keys = new GroupKeys(new RowBinding(KEY), ENTRIES, true);
     try (var recovery = new GroupRecovery(data.resolve("rows"), log(data), keys)) {
       if (recovery.findDamage().isPresent()) {
         recovery.prepare(new LostAndFound("000000000000", "us-east-1", Samples.NOW), report::add);
