@@ -135,7 +135,7 @@ final class Disk {
   }
 
   boolean hasIndex() throws IOException {
-    return files().stream().anyMatch(file -> file.endsWith("root-key"));
+    return files().stream().anyMatch(file -> file.endsWith("root-key.check"));
   }
 
   @Override

@@ -177,7 +177,7 @@ final class History implements AutoCloseable {
   }
 
   private boolean drain(Disk disk) throws Exception {
-    var key = disk.folder(0).resolve("mirror/root-key");
+    var key = disk.folder(0).resolve("mirror/root-key.check");
     if (!drainedKeys.containsKey(disk)
         && sinceRepair.stream().allMatch(HARMLESS::contains)
         && Files.exists(key)) {

@@ -14,6 +14,7 @@ import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.place.FolderPlace;
 import coffer.node.backup.restore.BucketRestore;
 import coffer.node.cli.folder.FolderRestore;
+import coffer.node.config.HostFolder;
 import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
@@ -176,6 +177,7 @@ final class BackupResumeIT {
       throws IOException {
     FolderRestore.run(
         () -> NodeSettings.of(NodeOptions.ofFolder(data.toString(), null), Map.of()),
+        HostFolder.usual(),
         Optional.empty(),
         Optional.of(server.data().resolve("root-key")),
         place,

@@ -198,7 +198,7 @@ final class DriveAccidentsIT {
 
     try (var node = start("a", "b")) {
       node.assertHas("new");
-      Files.writeString(root.resolve("b/mirror/root-key"), "rotten");
+      Files.writeString(root.resolve("b/mirror/root-key.check"), "rotten");
       var checked = Coffer.run("check", "--deep", "--data", at("a"));
       assertTrue(checked.contains("1 damaged mirror") && checked.endsWith("exit 1"), checked);
       HealthPages.await(node::status, text -> !text.contains("MIRRORS_MISSING"));

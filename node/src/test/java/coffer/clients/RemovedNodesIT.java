@@ -73,12 +73,14 @@ final class RemovedNodesIT {
       }
 
       var rootKey = running.data().resolve(RootKeys.GENERATED_FILE);
+      var onHost = rootKey.toRealPath();
       var stolen = Files.readAllBytes(rootKey);
       decommission(running, running);
       HealthPages.await(() -> listens(running), listening -> !listening);
       running.stop();
       assertRefusesToStart(running);
-      assertFalse(VitalFile.exists(rootKey));
+      assertFalse(VitalFile.exists(rootKey) || VitalFile.exists(onHost));
+      assertFalse(VitalFile.exists(onHost.resolveSibling("root-credentials")));
 
       awaitHealthy(first, 2);
       PrivateFile.write(rootKey, stolen);

@@ -170,9 +170,10 @@ final class RootKeyIT {
 
   private static void assertGenerated(StartedServer store) throws IOException {
     var file = store.data().resolve("root-key");
+    assertFalse(file.toRealPath().startsWith(store.data().toRealPath()));
     assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
     assertTrue(
-        store.output().stream().anyMatch(l -> l.contains("WARN") && l.contains("root key")),
+        store.output().stream().anyMatch(l -> l.contains("generated a root key")),
         store.output().toString());
   }
 

@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import coffer.kms.rootkey.RootKeys;
 import coffer.node.cluster.rotation.KeyReplacement;
 import coffer.node.cluster.rotation.KeyStatus;
+import coffer.node.config.HostFolder;
 import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
+import coffer.node.folder.host.HostSecrets;
 import coffer.node.runtime.LiveFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,7 +43,14 @@ record RotatedFolder(Path data) {
   }
 
   void rotate(Optional<Path> newKey, Consumer<String> progress) {
-    new KeyReplacement(settings(), newKey, Optional.empty(), Clock.systemUTC(), progress).run();
+    new KeyReplacement(
+            settings(),
+            locked -> new HostSecrets(HostFolder.usual(), settings(), locked),
+            newKey,
+            Optional.empty(),
+            Clock.systemUTC(),
+            progress)
+        .run();
   }
 
   void rotate(Optional<Path> newKey) {

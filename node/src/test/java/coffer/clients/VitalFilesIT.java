@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import coffer.kms.rootkey.VitalFile;
 import coffer.node.config.DataFolder;
+import coffer.node.config.SecretLinks;
 import coffer.node.runtime.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,6 +61,8 @@ final class VitalFilesIT {
         .map(data::resolve)
         .forEach(files::add);
     files.removeIf(file -> !Files.isRegularFile(file) || file.toString().endsWith(".copy"));
+    // The key and the credentials are in the host folder, and so are their copies.
+    files.replaceAll(SecretLinks::target);
     var expected = new HashMap<Path, byte[]>();
     for (var file : files) {
       if (!file.getFileName().toString().matches(DISPENSABLE + "|part")) {
@@ -83,9 +86,10 @@ final class VitalFilesIT {
       }
     }
 
-    var moved = Files.move(data.resolve("root-key"), folder.resolve("key"));
+    var onHost = data.resolve("root-key").toRealPath();
+    var moved = Files.move(onHost, folder.resolve("key"));
     startAndStop("root-key-file = \"" + moved + "\"");
-    assertFalse(VitalFile.exists(data.resolve("root-key")));
+    assertFalse(VitalFile.exists(data.resolve("root-key")) || VitalFile.exists(onHost));
   }
 
   private void startAndStop(String settings) throws IOException {

@@ -28,6 +28,7 @@ final class RootKeyUsesTest {
           Map.entry("NodeSecrets", "Keys of backups"),
           Map.entry("RootKeySealer", "Material of symmetric KMS keys"),
           Map.entry("RootCredentialsRow", "Generated root credentials"),
+          Map.entry("WrappedCredentials", "Generated root credentials"),
           Map.entry("ClusterAuthority", "Certificate authority"),
           Map.entry("IdentityFiles", "Certificate authority"),
           Map.entry("AccessKeyOperations", "Access keys"),

@@ -13,6 +13,7 @@ import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * The move of a data folder's root key from one source to another. The key itself stays the same,
@@ -31,6 +32,14 @@ public final class RootKeyMove {
    * @throws RootKeyException with the reason; the old source then still works
    */
   public static void run(RootKeySource from, RootKeySource to, Path dataDir) {
+    run(from, to, dataDir, _ -> {});
+  }
+
+  /**
+   * @param onceOpened gets the key from its new source, before the old copy is deleted
+   */
+  public static void run(
+      RootKeySource from, RootKeySource to, Path dataDir, Consumer<RootKey> onceOpened) {
     if (Files.notExists(dataDir.resolve(RootKeys.CHECK_FILE))) {
       throw new RootKeyException("the data folder " + dataDir + " has no root key yet");
     }
@@ -40,7 +49,9 @@ public final class RootKeyMove {
     }
     try {
       write(key, to, dataDir);
-      RootKeys.open(to, dataDir).close();
+      try (var moved = RootKeys.open(to, dataDir)) {
+        onceOpened.accept(moved);
+      }
       deleteOthers(to, dataDir);
     } catch (IOException failed) {
       throw new RootKeyException("cannot write the root key: " + Reason.of(failed), failed);
@@ -68,9 +79,7 @@ public final class RootKeyMove {
   static void write(byte[] key, RootKeySource to, Path dataDir) throws IOException {
     var random = new SecureRandom();
     switch (to) {
-      case GeneratedFile() ->
-          PrivateFile.supersede(
-              dataDir.resolve(RootKeys.GENERATED_FILE), KeyFileFormat.encode(key));
+      case GeneratedFile() -> GeneratedKeyFile.writeFor(dataDir, key);
       case Passphrase(char[] characters) ->
           PrivateFile.supersede(
               dataDir.resolve(RootKeys.SEALED_FILE), SealedRootKey.seal(key, characters, random));

@@ -11,8 +11,8 @@ public sealed interface RootKeySource {
   }
 
   /**
-   * A key file (mode 0600) that Coffer generates in the data folder on first start. For development
-   * only, because anyone with a copy of the data folder can decrypt it.
+   * A key file (mode 0600) that Coffer generates on first start: where the symbolic link {@code
+   * root-key} in the data folder points, or under that name if there is no link.
    */
   record GeneratedFile() implements RootKeySource {}
 

@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
  * <ul>
  *   <li>{@code root-key.check}, by which later starts detect a different root key, see {@link
  *       RootKeyCheck},
- *   <li>{@code root-key}, the key in plaintext, for {@link GeneratedFile} only,
+ *   <li>{@code root-key}, the key in plaintext or a link to a {@link GeneratedKeyFile}, for {@link
+ *       GeneratedFile} only,
  *   <li>{@code root-key.sealed}, the key encrypted with a passphrase, for {@link Passphrase} only,
  *   <li>{@code root-key.wrapped}, a {@link WrappedRootKey}, for {@link Outside} only.
  * </ul>
@@ -90,14 +91,12 @@ public final class RootKeys {
   private static byte[] generated(Path dataDir, SecureRandom random) throws IOException {
     Path file = dataDir.resolve(GENERATED_FILE);
     if (Files.notExists(file)) {
-      requireNewFolder(dataDir, file);
+      requireNewFolder(dataDir, GeneratedKeyFile.target(file));
       byte[] key = generate(random);
-      PrivateFile.write(file, KeyFileFormat.encode(key));
+      GeneratedKeyFile.writeFor(dataDir, key);
       Arrays.fill(key, (byte) 0);
-      LOG.warn(
-          "generated a root key in {}: anyone with a copy of the data folder can decrypt it;"
-              + " for production use a passphrase or a key file outside the data folder",
-          file);
+      LOG.info(
+          "generated a root key in {}: keep a copy of it elsewhere", GeneratedKeyFile.target(file));
     }
     return given(file);
   }

@@ -218,7 +218,7 @@ public final class VitalFile {
         >= REPLACED_BYTES_MIN;
   }
 
-  private static Optional<byte[]> readCopy(Path file) {
+  static Optional<byte[]> readCopy(Path file) {
     try {
       var stored = PrivateFile.read(copyOf(file), BYTES_MAX + OVERHEAD_BYTES);
       if (stored.length < OVERHEAD_BYTES) {

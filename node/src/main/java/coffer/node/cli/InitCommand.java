@@ -25,8 +25,9 @@ final class InitCommand implements Runnable {
       throw new StartException(
           "coffer init creates only the data folder: give --drive to coffer serve");
     }
-    var settings = NodeConfiguration.of(options, System.getenv()).settings();
-    var token = ClusterFolder.init(settings, OffsetClock.system());
+    var configuration = NodeConfiguration.of(options, System.getenv());
+    var settings = configuration.settings();
+    var token = ClusterFolder.init(configuration, OffsetClock.system());
     options.clusterIdFile().ifPresent(file -> file.remember(settings.data()));
     System.out.println("cluster " + token.clusterId());
     System.out.println("token " + token.token());

@@ -60,6 +60,9 @@ final class RestoreCommand implements Runnable {
       description = "an empty folder on a further drive of the new node; can be repeated")
   private List<String> drives = new ArrayList<>();
 
+  @Option(names = "--host-folder", hidden = true, description = "host folder of the new node")
+  private @Nullable String hostFolder;
+
   @Option(
       names = "--root-key",
       paramLabel = "FILE",
@@ -126,7 +129,8 @@ final class RestoreCommand implements Runnable {
         return;
       }
       if (keysOnly) {
-        FolderRestore.keys(settings(), chosenZone(), keyFile(), named, chosen);
+        FolderRestore.keys(
+            settings(), configuration().hostFolder(), chosenZone(), keyFile(), named, chosen);
         tell("made " + settings().data() + " with the keys of backup " + chosen);
         return;
       }
@@ -183,6 +187,7 @@ final class RestoreCommand implements Runnable {
     }
     return FolderRestore.run(
         this::settings,
+        configuration().hostFolder(),
         chosenZone(),
         keyFile(),
         named,
@@ -201,8 +206,12 @@ final class RestoreCommand implements Runnable {
   }
 
   private NodeSettings settings() {
-    return NodeConfiguration.of(NodeOptions.ofFolder(data, config, drives), System.getenv())
-        .settings();
+    return configuration().settings();
+  }
+
+  private NodeConfiguration configuration() {
+    return NodeConfiguration.of(
+        NodeOptions.ofFolder(data, config, drives).withHostFolder(hostFolder), System.getenv());
   }
 
   private static void tell(String text) {

@@ -9,6 +9,7 @@ import coffer.node.cluster.rotation.PassphraseChange;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.OffsetClock;
 import coffer.node.config.StartException;
+import coffer.node.folder.host.HostSecrets;
 import coffer.node.folder.mirror.StoppedMirrors;
 import coffer.node.folder.mirror.StoppedMirrors.Change;
 import java.nio.file.Path;
@@ -47,6 +48,9 @@ final class RootKeyCommand {
     @Option(names = "--drive", paramLabel = "DIR", description = FolderOptions.DRIVE)
     private List<String> drives = new ArrayList<>();
 
+    @Option(names = "--host-folder", hidden = true, description = "host folder of that node")
+    private @Nullable String hostFolder;
+
     @Option(names = "--config", paramLabel = "FILE", description = "the new configuration file")
     private @Nullable String config;
 
@@ -60,7 +64,8 @@ final class RootKeyCommand {
 
     @Override
     public void run() {
-      RootKeyTransfer.run(data, drives, from, config, System.getenv(), RootKeyCommand::tell);
+      RootKeyTransfer.run(
+          data, drives, hostFolder, from, config, System.getenv(), RootKeyCommand::tell);
     }
   }
 
@@ -106,6 +111,9 @@ final class RootKeyCommand {
           home ->
               new KeyReplacement(
                       home,
+                      locked ->
+                          new HostSecrets(
+                              folder.configuration().hostFolder(), folder.configured(), locked),
                       Optional.ofNullable(newKey),
                       Optional.ofNullable(newPassphrase),
                       OffsetClock.system(),

@@ -12,7 +12,6 @@ import coffer.node.runtime.LockFile;
 import coffer.node.runtime.ReadOnlyMount;
 import coffer.node.runtime.mark.LaterVersionException;
 import coffer.node.runtime.mark.StoredVersion;
-import coffer.store.identity.ConfiguredIdentities.Credentials;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -34,7 +33,7 @@ import java.util.TreeSet;
  *   <li>{@code cluster}, a {@link CheckedFile} with the node's {@link Place} in its cluster,
  *   <li>{@code peers}, the last known nodes of the cluster: {@link PeersFile},
  *   <li>{@code fenced}, a {@link CheckedFile} with the ids that recoveries have shut out,
- *   <li>{@code root-credentials}, if Coffer generated them: {@link RootCredentials}.
+ *   <li>{@link WrappedCredentials} and {@link SecretLinks}, if Coffer generated these secrets.
  * </ul>
  */
 public final class DataFolder implements AutoCloseable {
@@ -269,11 +268,6 @@ public final class DataFolder implements AutoCloseable {
     }
   }
 
-  /** Saves the root credentials of the cluster that the node joins. */
-  public void save(Credentials rootCredentials) {
-    RootCredentials.save(rootCredentials, path);
-  }
-
   public Path path() {
     return path;
   }
@@ -293,16 +287,11 @@ public final class DataFolder implements AutoCloseable {
     return identity.node();
   }
 
-  /** Returns the root credentials, which the first call generates. */
-  public RootCredentials rootCredentials() {
-    return RootCredentials.in(path);
-  }
-
   /**
    * Deletes a folder recursively, if it exists. Overwrites root keys and credentials at its top.
    */
   public static void delete(Path tree) {
-    if (!Files.exists(tree)) {
+    if (!Files.exists(tree, LinkOption.NOFOLLOW_LINKS)) {
       return;
     }
     try {

@@ -26,6 +26,7 @@ record Environment(Map<String, String> variables) {
           "COFFER_ROOT_ACCESS_KEY_ID",
           "COFFER_ROOT_SECRET_ACCESS_KEY",
           "COFFER_ROOT_PASSPHRASE",
+          "COFFER_ROOT_KEY_SAVED",
           "COFFER_SEAL_PIN",
           "COFFER_SEAL_TOKEN",
           "COFFER_REGION",

@@ -32,9 +32,13 @@ public record HostFolder(Optional<Path> location, boolean isNamed) {
     return new HostFolder(Optional.of(path.toAbsolutePath().normalize()), true);
   }
 
-  /** The default of this process's user. */
+  /**
+   * The default of this installation, which its launcher may set, or else of this process's user.
+   */
   public static HostFolder usual() {
-    return usual(System.getenv(), System.getProperty("user.home", ""));
+    return absolute(System.getProperty("coffer.host-folder", ""))
+        .map(path -> new HostFolder(Optional.of(path), false))
+        .orElseGet(() -> usual(System.getenv(), System.getProperty("user.home", "")));
   }
 
   /** Relative paths are ignored, as the XDG Base Directory Specification asks. */
@@ -73,8 +77,29 @@ public record HostFolder(Optional<Path> location, boolean isNamed) {
                     + WAY_OUT));
   }
 
+  /**
+   * Unless this one is named, returns the host folder that a data folder links to, if that is
+   * there. A start with another {@code HOME} thus goes on with the same.
+   */
+  public HostFolder orLinkedFrom(DataFolder folder) {
+    return SecretLinks.NAMES.stream()
+        .filter(_ -> !isNamed)
+        .map(name -> SecretLinks.target(folder.path().resolve(name)).resolveSibling(""))
+        .filter(place -> place.resolveSibling("").endsWith(folder.clusterId()))
+        .filter(place -> String.valueOf(place.getFileName()).startsWith(folder.nodeId()))
+        .filter(Files::isDirectory)
+        .map(
+            place ->
+                new HostFolder(Optional.of(place.resolveSibling("").resolveSibling("")), false))
+        .findFirst()
+        .orElse(this);
+  }
+
   /** The folder of one node's files, which need not exist. */
   public Path ofNode(String clusterId, String nodeId) {
+    if (!(clusterId + " " + nodeId).matches("[\\w-]{1,64} [\\w-]{1,64}")) {
+      throw new StartException("the identity of the data folder has ids that Coffer does not make");
+    }
     return path().resolve(clusterId).resolve(nodeId);
   }
 
@@ -95,7 +120,8 @@ public record HostFolder(Optional<Path> location, boolean isNamed) {
     return folder;
   }
 
-  private StartException unwritable(String cause) {
+  /** The refusal of a start that has failed to write here. */
+  public StartException unwritable(String cause) {
     return new StartException(
         "the user %s cannot write to the host folder %s (%s): allow that, or %s"
             .formatted(ProcessUser.name(), path(), cause, WAY_OUT));

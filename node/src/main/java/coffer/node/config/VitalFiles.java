@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class VitalFiles {
   private static final Logger LOG = LoggerFactory.getLogger(VitalFiles.class);
-  private static final String CREDENTIALS = "root-credentials";
+  private static final String CREDENTIALS = SecretLinks.CREDENTIALS;
   private static final String RAFT_PEER = "raft/peer";
   private static final List<String> ROOT_KEYS =
       List.of(RootKeys.GENERATED_FILE, RootKeys.SEALED_FILE, RootKeys.WRAPPED_FILE);
@@ -40,6 +40,8 @@ public final class VitalFiles {
           "drive",
           "chunks/drive",
           "fork",
+          ExposedSecrets.FILE,
+          WrappedCredentials.FILE,
           CREDENTIALS);
 
   /** The names of all, relative to their folder. */
@@ -71,7 +73,11 @@ public final class VitalFiles {
   }
 
   private static void mend(Path folder, String name) {
-    var file = folder.resolve(name);
+    // The files in the host folder have their copies there.
+    var file =
+        SecretLinks.NAMES.contains(name)
+            ? SecretLinks.target(folder.resolve(name))
+            : folder.resolve(name);
     attempt(
         file,
         CHECKED.contains(name)

@@ -17,8 +17,9 @@ public final class VitalFileWatch {
 
   /**
    * @param home the folder that the node runs from
+   * @param onHost replaces what the host folder has lost
    */
-  public static Worker start(Path home, Drives drives, Workers workers) {
+  public static Worker start(Path home, Drives drives, Runnable onHost, Workers workers) {
     var pinnedHome = new PinnedFolder(home);
     return workers.every(
         PAUSE,
@@ -26,6 +27,7 @@ public final class VitalFileWatch {
         () -> {
           if (!pinnedHome.isReplaced()) {
             check(home);
+            onHost.run();
           }
           for (var drive : drives.status()) {
             // A damaged file may be the very reason why a drive is failing.

@@ -28,6 +28,11 @@ public record Runs(KeyRing ring) {
         .anyMatch(row -> CODEC.decode(row.value()).stage() != Run.Stage.COMPLETE);
   }
 
+  /** The fingerprint of the root key under which the last rekey ran, if that is complete. */
+  public Optional<String> rekeyedTo() {
+    return find(Leak.ROOT_KEY).filter(run -> run.stage() == Run.Stage.COMPLETE).map(Run::rootKey);
+  }
+
   Optional<Run> find(Leak leak) {
     return ring.read(rowId(leak)).map(row -> CODEC.decode(row.value()));
   }

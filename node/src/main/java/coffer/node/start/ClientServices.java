@@ -33,6 +33,7 @@ import coffer.node.config.EndpointSettings;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
+import coffer.node.folder.host.HostSecrets;
 import coffer.node.folder.mirror.Mirrors;
 import coffer.node.index.GroupBlobLists;
 import coffer.node.index.erasure.Eraser;
@@ -140,6 +141,7 @@ final class ClientServices {
   int serve(
       DataFolder folder,
       RootKey rootKey,
+      HostSecrets secrets,
       Credentials rootCredentials,
       Optional<Mirrors> mirrors,
       Drain drain) {
@@ -173,7 +175,11 @@ final class ClientServices {
             folder,
             rootKey,
             rootCredentials,
+            next -> secrets.save(next, rootKey),
             cutOffLimit);
+    health.watchSecrets(
+        new SecretsReview(secrets, folder.path(), rootKey, base, keys::generatedRootCredentials)
+            ::standing);
     var digests = new OwnSettingDigests(settings, endpoint, rootKey);
     health.watchSettings(
         () -> digests.with(keys.generatedRootCredentials().orElse(rootCredentials)));

@@ -13,6 +13,7 @@ import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
+import coffer.node.folder.host.HostSecrets;
 import coffer.node.folder.mirror.Home;
 import coffer.node.folder.part.StoreParts;
 import coffer.node.index.StoppedIndex;
@@ -51,7 +52,8 @@ public final class ClusterFolder implements LocalCluster.Commands {
    *
    * @throws StartException when the folder belongs to another cluster
    */
-  public static ClusterToken init(NodeSettings settings, Clock clock) {
+  public static ClusterToken init(NodeConfiguration configuration, Clock clock) {
+    var settings = configuration.settings();
     var cluster =
         settings.cluster().orElseThrow(() -> new StartException("init needs --cluster-host"));
     try (var home = Home.choose(settings, Set.of())) {
@@ -61,14 +63,14 @@ public final class ClusterFolder implements LocalCluster.Commands {
       home.endMirrors();
     }
     StoreParts.requireStoreOrNew(settings.data(), settings.store());
-    try (var folder = DataFolder.open(settings.data(), settings.zone(), settings.store());
-        var rootKey = RootKeys.open(settings.rootKey(), folder.path())) {
+    try (var folder = DataFolder.open(settings.data(), settings.zone(), settings.store())) {
       if (folder.place().filter(place -> !place.foundsRegion()).isPresent()) {
         throw new StartException("the data folder " + folder.path() + " has joined a cluster");
       }
-      ClusterAuthority.open(tls(folder.path()), rootKey, clock);
-      if (settings.rootCredentials().isEmpty()) {
-        folder.rootCredentials();
+      var secrets = new HostSecrets(configuration.hostFolder(), settings, folder);
+      try (var rootKey = secrets.openKey()) {
+        ClusterAuthority.open(tls(folder.path()), rootKey, clock);
+        secrets.credentials(rootKey);
       }
       folder.save(new Place(cluster.host(), cluster.portOrDefault(), true, true));
     }
@@ -116,28 +118,36 @@ public final class ClusterFolder implements LocalCluster.Commands {
    * @return the members to announce this node to
    */
   static List<Member> join(
-      DataFolder folder, ClusterSettings.Join join, RootKeySource source, Clock clock) {
+      DataFolder folder,
+      HostSecrets secrets,
+      ClusterSettings.Join join,
+      RootKeySource source,
+      Clock clock) {
     var reply = JoinClient.join(join.host(), join.port(), join.clusterId(), join.tokenToJoin());
     try {
-      keep(folder, reply, source, clock);
+      keep(folder, secrets, reply, source, clock);
     } finally {
       reply.clear();
     }
     return reply.members();
   }
 
-  private static void keep(DataFolder folder, JoinReply reply, RootKeySource source, Clock clock) {
+  private static void keep(
+      DataFolder folder, HostSecrets secrets, JoinReply reply, RootKeySource source, Clock clock) {
     reply.rootKey().install(source, folder.path());
     try (var rootKey = RootKeys.open(source, folder.path())) {
       ClusterAuthority.adopt(
           tls(folder.path()), rootKey, reply.authority(), reply.authorityKey(), clock);
+      reply.rootCredentials().ifPresent(given -> secrets.save(given, rootKey));
     }
-    reply.rootCredentials().ifPresent(folder::save);
   }
 
   @Override
   public void init(Path data, String zone, String clusterHost, int clusterPort) {
-    init(settings(NodeOptions.ofFirstNode(data, zone, clusterHost, clusterPort)), clock);
+    init(
+        NodeConfiguration.of(
+            NodeOptions.ofFirstNode(data, zone, clusterHost, clusterPort), environment),
+        clock);
   }
 
   @Override

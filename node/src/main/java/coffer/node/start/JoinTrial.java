@@ -5,6 +5,7 @@ import coffer.kms.stage.Reason;
 import coffer.node.config.AccessLogSettings;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeSettings;
+import coffer.node.config.RootCredentials;
 import coffer.node.config.StartException;
 import coffer.node.object.filesystem.ServedFolders;
 import java.io.IOException;
@@ -50,7 +51,10 @@ final class JoinTrial {
     requireFree(settings.host(), settings.port());
     KeyServices.requireValidAccounts(
         settings,
-        settings.rootCredentials().orElseGet(() -> folder.rootCredentials().credentials()));
+        settings
+            .rootCredentials()
+            .or(() -> RootCredentials.saved(folder.path()))
+            .orElseGet(RootCredentials::generate));
     settings.accessLog().ifPresent(log -> tryAccessLog(log, clock));
   }
 

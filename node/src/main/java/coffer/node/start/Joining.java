@@ -19,6 +19,7 @@ import coffer.node.storage.repair.AdoptedPieces;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -84,7 +85,7 @@ record Joining(NodeSettings settings, DataFolder folder, Fence fence, PeerEndpoi
   /** At every start, since the first may have crashed, or lacked a drive. */
   void adoptDrives() {
     formerOwnerOfChunks().ifPresent(this::adoptChunks);
-    var predecessors = fence.ids().stream().filter(this::isRelated).toList();
+    var predecessors = predecessors();
     if (!predecessors.isEmpty()) {
       drives()
           .owners()
@@ -95,6 +96,11 @@ record Joining(NodeSettings settings, DataFolder folder, Fence fence, PeerEndpoi
                 }
               });
     }
+  }
+
+  /** The ids of the nodes that this one has replaced. */
+  List<String> predecessors() {
+    return fence.ids().stream().filter(this::isRelated).toList();
   }
 
   private void adopt(Path drive, String owner) {

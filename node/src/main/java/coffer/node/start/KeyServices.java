@@ -68,6 +68,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -118,6 +119,7 @@ final class KeyServices {
       DataFolder folder,
       RootKey rootKey,
       Credentials rootCredentials,
+      Consumer<Credentials> saveRotated,
       Duration cutOffLimit) {
     this.settings = settings;
     this.clock = clock;
@@ -158,7 +160,7 @@ final class KeyServices {
     var admission = new Admission(directory::known, settings.account(), System::nanoTime);
     admission.register(metrics);
     var configured = identities(accounts);
-    root = rootUser(folder, rootKey, rootCredentials);
+    root = rootUser(saveRotated, rootKey, rootCredentials);
     var identities = new IamDirectory(index.keyRing(), configured.users(), directory);
     var calls = Gateway.kmsCallListener(metrics, audit, clock, settings.region());
     kms =
@@ -253,7 +255,8 @@ final class KeyServices {
   }
 
   /** Empty if the environment has the root credentials. */
-  private Optional<RootUser> rootUser(DataFolder folder, RootKey rootKey, Credentials saved) {
+  private Optional<RootUser> rootUser(
+      Consumer<Credentials> file, RootKey rootKey, Credentials saved) {
     if (settings.rootCredentials().isPresent()) {
       return Optional.empty();
     }
@@ -261,7 +264,7 @@ final class KeyServices {
         new RootUser(
             new RootCredentialsRow(base.index().keyRing(), rootKey),
             saved,
-            folder::save,
+            file,
             credentials -> identities(accounts(settings, credentials)),
             () -> base.index().require(FeatureCheck.ROOT_CREDENTIALS),
             base.workers());

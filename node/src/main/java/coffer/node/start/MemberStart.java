@@ -76,12 +76,17 @@ final class MemberStart {
     }
     peering.keepPlace();
     joining.adoptDrives();
+    joining.predecessors().forEach(id -> opened.secrets().eraseOf(id, opened.rootKey()));
     var index =
         new Refill(folder, opened.parts(), peering)
             .index(() -> opened.index(system, Optional.of(peering.indexSettings())));
     stopWith.accept("index", index);
     var erasure =
-        new KeyErasure(folder.path(), opened.settings().rootKey(), opened.rootKey().fingerprint());
+        new KeyErasure(
+            folder.path(),
+            opened.settings().rootKey(),
+            opened.rootKey().fingerprint(),
+            () -> opened.secrets().eraseAll(opened.rootKey()));
     var fenceWatch = new FenceWatch(fence, index, peering.calls(), erasure, restart);
     fenceWatch.requireMember(peering.others());
     var disk = opened.drives(system, false, () -> {});
@@ -138,9 +143,7 @@ final class MemberStart {
         authority.certificate(),
         authority.exportKey(),
         RootKeyShare.of(settings.rootKey(), folder.path()).forAnyRelease(opened.rootKey()),
-        settings.rootCredentials().isPresent()
-            ? Optional.empty()
-            : Optional.of(folder.rootCredentials().credentials()),
+        opened.secrets().savedCredentials(),
         index.members().map(Members::all).orElse(List.of()));
   }
 }

@@ -18,6 +18,7 @@ import coffer.node.folder.FolderSpace;
 import coffer.node.folder.MemberDisk;
 import coffer.node.folder.Overlay;
 import coffer.node.folder.VitalFileWatch;
+import coffer.node.folder.host.HostSecrets;
 import coffer.node.folder.mirror.Home;
 import coffer.node.folder.mirror.LateMounts;
 import coffer.node.folder.mirror.Mirrors;
@@ -277,25 +278,31 @@ public final class Node implements AutoCloseable {
       ClusterFolder.requireReachableBuckets(folder, settings.zone());
       home.endMirrors();
     }
+    var secrets =
+        new HostSecrets(
+            configuration.hostFolder(), home.configured(), folder, !folder.path().equals(folder()));
     var fence = new Fence(folder);
     fence.requireAdmitted();
+    secrets.findKey();
     var parts = checkedParts(folder);
     var taken =
         joining
             .filter(join -> folder.place().isEmpty())
-            .map(join -> ClusterFolder.join(folder, join, settings.rootKey(), clock));
+            .map(join -> ClusterFolder.join(folder, secrets, join, settings.rootKey(), clock));
     var rootKey = RootKeys.open(settings.rootKey(), folder.path());
     stopWith("root key", rootKey);
     parts.require(rootKey);
     UserPolicyReview.run(settings.accounts(), folder.path());
+    secrets.requireUsable();
     folder.closeToEarlierReleases(() -> UpgradeTrial.run(settings, folder, several, clock));
+    secrets.moveOffDrive(rootKey);
+    if (folder.path().equals(folder())) {
+      home.changeOthers(other -> secrets.clear(other, rootKey));
+    }
     LOG.info("sized for {}", Machine.here().describe(settings.indexCache()));
     var time = NodeClock.start(folder.path(), clock, LabAccess.lead(), workers);
     stopWith("clock", time);
-    var kept =
-        settings.rootCredentials().isPresent()
-            ? Optional.<RootCredentials>empty()
-            : Optional.of(folder.rootCredentials());
+    var kept = secrets.credentials(rootKey);
     var credentials =
         settings.rootCredentials().or(() -> kept.map(RootCredentials::credentials)).orElseThrow();
     if (settings.rootKey() instanceof RootKeySource.Outside(var seal)) {
@@ -314,6 +321,7 @@ public final class Node implements AutoCloseable {
             folder,
             parts,
             rootKey,
+            secrets,
             clock,
             time,
             pacing,
@@ -328,7 +336,7 @@ public final class Node implements AutoCloseable {
             ? MemberStart.start(opened, fence, taken, this::stopWith)
             : new StandaloneStart(opened, this::stopWith).start();
     if (!opened.isReadOnly()) {
-      startUpkeep(parts, base);
+      startUpkeep(opened, base);
     }
     var mirrors =
         several || opened.isReadOnly()
@@ -344,7 +352,7 @@ public final class Node implements AutoCloseable {
         new ClientServices(
             configuration.with(settings), clock, base, pacing, () -> ready, this::stopWith);
     declarations = Optional.of(services.declarations());
-    var port = services.serve(folder, rootKey, credentials, mirrors, drain);
+    var port = services.serve(folder, rootKey, secrets, credentials, mirrors, drain);
     base.others().ifPresent(others -> others.listensAt(port));
     var backups = NodeBackups.start(settings, folder, base, rootKey, kept);
     stopWith("backups", backups);
@@ -426,7 +434,8 @@ public final class Node implements AutoCloseable {
     return overlay.settings();
   }
 
-  private void startUpkeep(StoreParts parts, NodeComponents base) {
+  private void startUpkeep(OpenedFolder opened, NodeComponents base) {
+    var parts = opened.parts();
     parts.opened(Part.LOG, Part.INDEX);
     stopWith(
         "records of the parts", PartRounds.start(parts, base.index()::appliedEntries, workers));
@@ -435,7 +444,11 @@ public final class Node implements AutoCloseable {
     }
     var drives = base.disk();
     VitalFiles.protectOpened(home.settings(), base.authority().isPresent());
-    stopWith("check of the vital files", VitalFileWatch.start(folder(), drives, workers)::stop);
+    stopWith(
+        "check of the vital files",
+        VitalFileWatch.start(
+                folder(), drives, () -> opened.secrets().replaceLost(opened.rootKey()), workers)
+            ::stop);
     base.index()
         .reclaimSpaceWhile(
             () -> drives.isFull() || MinRedundancy.lacksRoom(drives, base.index().view().map()));

@@ -9,6 +9,7 @@ import coffer.node.cluster.rotation.FolderRotation;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
+import coffer.node.folder.host.HostSecrets;
 import coffer.node.folder.part.Part;
 import coffer.node.folder.part.StoreParts;
 import coffer.node.index.IndexClocks;
@@ -48,6 +49,7 @@ record OpenedFolder(
     DataFolder folder,
     StoreParts parts,
     RootKey rootKey,
+    HostSecrets secrets,
     Clock clock,
     NodeClock time,
     Pacing pacing,

@@ -10,7 +10,6 @@ import coffer.kms.rootkey.RootKeySource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -210,19 +209,11 @@ final class NodeSettingsTest {
   }
 
   @Test
-  void dataFolderIsLockedAndKeepsIdentity() throws IOException {
+  void dataFolderIsLockedAndKeepsIdentity() {
     String cluster;
     try (var held = DataFolder.open(folder, "zone1-az1")) {
       cluster = held.clusterId();
       assertThrows(StartException.class, () -> DataFolder.open(folder, "zone1-az1").close());
-      var made = held.rootCredentials();
-      assertTrue(made.fresh());
-      assertFalse(held.rootCredentials().fresh());
-      assertEquals(made.credentials(), held.rootCredentials().credentials());
-      assertEquals(
-          "rw-------",
-          PosixFilePermissions.toString(
-              Files.getPosixFilePermissions(folder.resolve("root-credentials"))));
     }
     try (var again = DataFolder.open(folder, "zone1-az1")) {
       assertEquals(cluster, again.clusterId());

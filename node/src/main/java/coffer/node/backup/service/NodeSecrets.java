@@ -6,6 +6,7 @@ import coffer.kms.rootkey.RootKeyCheck;
 import coffer.kms.rootkey.RootKeys;
 import coffer.kms.rootkey.VitalFile;
 import coffer.node.config.RootCredentials;
+import coffer.node.config.WrappedCredentials;
 import coffer.node.index.IndexBackup;
 import coffer.store.identity.ConfiguredIdentities.Credentials;
 import java.io.IOException;
@@ -28,7 +29,6 @@ public final class NodeSecrets {
   private static final List<String> FILES = List.of("tls/ca.pem", "tls/ca.key");
 
   private static final String CREDENTIALS = "root-credentials";
-  private static final String PURPOSE = "backup/root-credentials";
 
   private final RootKey rootKey;
 
@@ -102,25 +102,14 @@ public final class NodeSecrets {
     }
     credentials
         .map(atStart -> RootCredentials.saved(data).orElse(atStart))
-        .ifPresent(
-            known ->
-                sealed.put(
-                    CREDENTIALS,
-                    rootKey
-                        .alone()
-                        .wrap(
-                            PURPOSE,
-                            (known.accessKeyId() + "\n" + known.secret())
-                                .getBytes(StandardCharsets.UTF_8))));
+        .ifPresent(known -> sealed.put(CREDENTIALS, WrappedCredentials.wrap(known, rootKey)));
     return sealed;
   }
 
   /** The credentials among sealed files. */
   public Optional<Credentials> credentials(Map<String, byte[]> sealed) {
     return Optional.ofNullable(sealed.get(CREDENTIALS))
-        .map(wrapped -> new String(rootKey.unwrap(PURPOSE, wrapped), StandardCharsets.UTF_8))
-        .map(text -> text.split("\n", 2))
-        .map(parts -> new Credentials(parts[0], parts[1]));
+        .map(wrapped -> WrappedCredentials.unwrap(wrapped, rootKey));
   }
 
   /** The names of sealed files that a data folder has under the same names. */

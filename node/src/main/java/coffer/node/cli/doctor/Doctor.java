@@ -45,6 +45,7 @@ public final class Doctor {
     } catch (StartException unstated) {
       findings.add(Finding.problem("tls", Reason.of(unstated)));
     }
+    findings.add(FolderChecks.hostFolder(configuration, settings.data()));
     var data = settings.data().toAbsolutePath();
     try {
       findings.addAll(DiskChecks.of(DiskFacts.measure(existing(data))));

@@ -5,13 +5,16 @@ import coffer.kms.rootkey.RootKeyException;
 import coffer.kms.rootkey.RootKeys;
 import coffer.kms.stage.Reason;
 import coffer.node.config.DataFolder;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
+import coffer.node.folder.host.HostSecrets;
 import coffer.node.folder.mirror.Home;
 import coffer.node.peer.tls.AuthorityInfo;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.peer.tls.TlsException;
 import coffer.node.start.ClusterFolder;
+import coffer.node.storage.drive.DriveStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +22,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The checks of an existing data folder, which change nothing in it. */
 final class FolderChecks {
@@ -59,6 +64,27 @@ final class FolderChecks {
       findings.add(Finding.problem(SUBJECT, Reason.of(unusable)));
     }
     return findings;
+  }
+
+  /**
+   * @param home the folder that the node runs from
+   */
+  static Finding hostFolder(NodeConfiguration configuration, Path home) {
+    var subject = "host folder";
+    try {
+      var host = configuration.hostFolder();
+      if (Files.isReadable(home.resolve("identity"))) {
+        host = host.orLinkedFrom(DataFolder.openUnlocked(home));
+      }
+      host.requireApartFrom(configuration.settings());
+      var nearest = Doctor.existing(host.path());
+      return Files.isDirectory(nearest) && Files.isWritable(nearest)
+          ? Finding.ok(subject, host.path().toString())
+          : Finding.warning(
+              subject, "this user cannot write to " + host.path() + ", as a node must");
+    } catch (StartException unusable) {
+      return Finding.problem(subject, Reason.of(unusable));
+    }
   }
 
   /** A folder without a store is a problem if the drives show that its disk is not mounted. */
@@ -104,14 +130,33 @@ final class FolderChecks {
     }
     try {
       RootKeys.open(settings.rootKey(), settings.data()).close();
-      return Files.exists(settings.data().resolve(RootKeys.GENERATED_FILE))
-          ? Finding.warning(
-              subject,
-              "it is in the data folder, so anyone with a copy of the folder can decrypt it. Use"
-                  + " coffer root-key move to store it elsewhere")
-          : Finding.ok(subject, "matches the data folder");
+      var file = HostSecrets.keyFile(settings.rootKey(), settings.data());
+      return file.flatMap(
+              clear ->
+                  driveBeside(clear, settings)
+                      .map(
+                          drive ->
+                              Finding.warning(
+                                  subject,
+                                  "%s shares a file system with %s, so whoever gets that disk can decrypt the data. Use a host folder on another disk, or a passphrase or seal with coffer root-key move"
+                                      .formatted(clear, drive))))
+          .orElse(Finding.ok(subject, "matches the data folder"));
     } catch (RootKeyException refused) {
       return Finding.problem(subject, String.valueOf(refused.getMessage()));
+    }
+  }
+
+  private static Optional<Path> driveBeside(Path file, NodeSettings settings) {
+    return Stream.concat(Stream.of(settings.data()), settings.drives().stream())
+        .filter(drive -> shareFileSystem(file, drive))
+        .findFirst();
+  }
+
+  private static boolean shareFileSystem(Path file, Path drive) {
+    try {
+      return DriveStatus.fileSystemOf(file).equals(DriveStatus.fileSystemOf(drive));
+    } catch (IOException missing) {
+      return false;
     }
   }
 }

@@ -9,8 +9,11 @@ import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.restore.Restore;
 import coffer.node.backup.service.NodeSecrets;
 import coffer.node.config.DataFolder;
+import coffer.node.config.HostFolder;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
+import coffer.node.folder.host.HostSecrets;
 import coffer.node.start.Node;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -37,8 +40,13 @@ public final class FolderRestore {
   private final Manifest manifest;
   private final RootKeySource source;
   private final BackupRootKey key;
+  private final NodeSettings configured;
+  private final HostFolder host;
 
-  private FolderRestore(NodeSettings settings, Manifest manifest, Optional<Path> rootKeyFile) {
+  private FolderRestore(
+      NodeSettings settings, HostFolder host, Manifest manifest, Optional<Path> rootKeyFile) {
+    configured = settings;
+    this.host = host;
     data = settings.data();
     drives = new RestoredDrives(data, settings.drives());
     this.manifest = manifest;
@@ -71,6 +79,7 @@ public final class FolderRestore {
    */
   public static Restore.Result run(
       Supplier<NodeSettings> settings,
+      HostFolder host,
       Optional<String> zone,
       Optional<Path> keyFile,
       BackupPlace place,
@@ -85,7 +94,7 @@ public final class FolderRestore {
     if (Files.exists(data.resolve(MARK)) && DataFolder.inUse(data)) {
       throw new StartException("another command is restoring into " + data);
     }
-    var restore = new FolderRestore(first, Manifest.of(place, id), keyFile);
+    var restore = new FolderRestore(first, host, Manifest.of(place, id), keyFile);
     restore.drives.requireEmpty();
     restore.key.open().close();
     boolean existed = Files.exists(data);
@@ -99,7 +108,7 @@ public final class FolderRestore {
         restore.mark("see coffer restore\n");
         restore.empty();
         restore.prepare(chosenZone);
-        node = Optional.of(start(settings, clock));
+        node = Optional.of(restore.start(settings, clock));
       }
       Restore.Result result;
       try {
@@ -136,8 +145,10 @@ public final class FolderRestore {
   }
 
   /** This node has no clients, so it starts without the configured drain and region aliases. */
-  private static Node start(Supplier<NodeSettings> settings, Clock clock) {
-    return Node.start(onLoopback(settings.get()), clock, () -> {}).node();
+  private Node start(Supplier<NodeSettings> settings, Clock clock) {
+    return Node.start(
+            NodeConfiguration.of(onLoopback(settings.get())).withHostFolder(host), clock, () -> {})
+        .node();
   }
 
   private void mark(String text) throws IOException {
@@ -196,13 +207,14 @@ public final class FolderRestore {
    */
   public static void keys(
       NodeSettings settings,
+      HostFolder host,
       Optional<String> zone,
       Optional<Path> keyFile,
       BackupPlace place,
       String id)
       throws IOException {
     requireEmpty(settings.data());
-    var restore = new FolderRestore(settings, Manifest.of(place, id), keyFile);
+    var restore = new FolderRestore(settings, host, Manifest.of(place, id), keyFile);
     restore.key.open().close();
     DurableFile.createFolders(settings.data());
     restore.prepare(zone.orElse(restore.manifest.zone()));
@@ -239,10 +251,20 @@ public final class FolderRestore {
       writeSealed(name);
     }
     writeSealed(RootKeys.CHECK_FILE);
-    key.writeTo(data);
-    try (var folder = DataFolder.open(data, zone, Optional.of(manifest.cluster()));
-        RootKey rootKey = RootKeys.open(source, data)) {
-      new NodeSecrets(rootKey).credentials(manifest.sealed()).ifPresent(folder::save);
+    try (var folder = DataFolder.open(data, zone, Optional.of(manifest.cluster()))) {
+      var secrets = new HostSecrets(host, configured, folder);
+      if (source instanceof RootKeySource.GeneratedFile) {
+        try (var given = key.open()) {
+          secrets.takeKey(given);
+        }
+      } else {
+        key.writeTo(data);
+      }
+      try (RootKey rootKey = secrets.openKey()) {
+        new NodeSecrets(rootKey)
+            .credentials(manifest.sealed())
+            .ifPresent(saved -> secrets.save(saved, rootKey));
+      }
     }
   }
 

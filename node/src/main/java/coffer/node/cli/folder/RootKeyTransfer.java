@@ -1,6 +1,5 @@
 package coffer.node.cli.folder;
 
-import coffer.kms.rootkey.RootKeyMove;
 import coffer.kms.rootkey.RootKeySource;
 import coffer.kms.rootkey.RootKeySource.GeneratedFile;
 import coffer.kms.rootkey.RootKeySource.KeyFile;
@@ -11,7 +10,9 @@ import coffer.node.config.DataFolder;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
+import coffer.node.config.SecretLinks;
 import coffer.node.config.StartException;
+import coffer.node.folder.host.HostSecrets;
 import coffer.node.folder.mirror.StoppedMirrors;
 import coffer.node.folder.mirror.StoppedMirrors.Change;
 import java.nio.file.Files;
@@ -52,20 +53,27 @@ public final class RootKeyTransfer {
   public static void run(
       @Nullable String data,
       List<String> drives,
+      @Nullable String hostFolder,
       @Nullable String from,
       @Nullable String to,
       Map<String, String> environment,
       Consumer<String> tell) {
     var transfer = new RootKeyTransfer(environment);
-    var settings = transfer.settings(data, drives, to);
+    var options = NodeOptions.ofFolder(data, to, drives).withHostFolder(hostFolder);
+    var configuration = NodeConfiguration.of(options, transfer.environment);
+    var settings = configuration.settings();
     var before =
         Optional.ofNullable(from)
             .map(file -> transfer.settings(settings.data().toString(), drives, file).rootKey());
     StoppedMirrors.change(
-        settings, Change.KEYS, home -> tell.accept(transfer.run(home, before)), tell);
+        settings,
+        Change.KEYS,
+        home -> tell.accept(transfer.run(configuration, home, before)),
+        tell);
   }
 
-  private String run(NodeSettings settings, Optional<RootKeySource> before) {
+  private String run(
+      NodeConfiguration configuration, NodeSettings settings, Optional<RootKeySource> before) {
     var folder = settings.data();
     DataFolder.clusterIdOf(folder);
     try (var locked = DataFolder.open(folder, settings.zone())) {
@@ -78,7 +86,8 @@ public final class RootKeyTransfer {
       if (source.equals(target)) {
         throw new StartException("the root key is " + described(target, folder) + " already");
       }
-      RootKeyMove.run(source, target, locked.path());
+      new HostSecrets(configuration.hostFolder(), configuration.settings(), locked)
+          .moveKey(source, target);
       var rest =
           source instanceof KeyFile(var file) && Files.exists(file)
               ? "; " + file + " is no longer used"
@@ -109,7 +118,8 @@ public final class RootKeyTransfer {
 
   private static String described(RootKeySource source, Path folder) {
     return switch (source) {
-      case GeneratedFile() -> "in " + folder.resolve(RootKeys.GENERATED_FILE) + ", unprotected";
+      case GeneratedFile() ->
+          "in " + SecretLinks.target(folder.resolve(RootKeys.GENERATED_FILE)) + ", unprotected";
       case Passphrase secret -> "under the passphrase of " + PASSPHRASE;
       case KeyFile(var file) -> "in " + file + ": keep a copy of it elsewhere";
       case Outside(var seal) -> "sealed by " + seal.name();

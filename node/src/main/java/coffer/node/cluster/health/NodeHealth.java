@@ -16,6 +16,7 @@ import coffer.node.cluster.status.LayoutStatus;
 import coffer.node.cluster.status.OverloadReport;
 import coffer.node.cluster.status.Reports;
 import coffer.node.cluster.status.Safeguards;
+import coffer.node.cluster.status.SecretsStanding;
 import coffer.node.cluster.status.SettingDigests;
 import coffer.node.cluster.status.TargetBacklog;
 import coffer.node.cluster.status.TrustHealth;
@@ -73,6 +74,7 @@ public final class NodeHealth implements AutoCloseable {
   private volatile BooleanSupplier paused = () -> false;
   private volatile Supplier<Optional<PendingDeletions.Dependents>> keyDependents = Optional::empty;
   private volatile Supplier<Optional<TrustHealth>> trust = Optional::empty;
+  private volatile Supplier<SecretsStanding> secrets = () -> SecretsStanding.SAFE;
   private volatile Optional<Judgement> lastJudgement = Optional.empty();
 
   private record Judgement(Reports reports, ClusterStatus status, long madeNanos) {
@@ -235,6 +237,7 @@ public final class NodeHealth implements AutoCloseable {
       status = status.asReadOnly();
     }
     status = paused.getAsBoolean() ? status.asPaused() : status;
+    status = status.with(secrets.get());
     var trustHealth = trust.get();
     if (trustHealth.isPresent()) {
       status = status.with(trustHealth.get(), reports.members());
@@ -249,6 +252,11 @@ public final class NodeHealth implements AutoCloseable {
 
   private boolean hasDriveOn(String fileSystem) {
     return parts.disk().status().stream().anyMatch(drive -> fileSystem.equals(drive.fileSystem()));
+  }
+
+  /** Reports from now on what drives can give away of the root key and the root credentials. */
+  public void watchSecrets(Supplier<SecretsStanding> source) {
+    secrets = source;
   }
 
   /** Lets the other nodes compare their settings with this one's from now on. */

@@ -10,6 +10,7 @@ import coffer.kms.rootkey.RootKeySource.Outside;
 import coffer.kms.rootkey.RootKeySource.Passphrase;
 import coffer.kms.rootkey.RootKeys;
 import coffer.kms.stage.Reason;
+import coffer.node.config.SecretLinks;
 import coffer.node.config.StartException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -103,15 +104,18 @@ public record RootKeyShare(Form form, byte[] key, byte[] check) {
           });
     }
     try {
-      write(dataDir.resolve(RootKeys.CHECK_FILE), check);
+      requireAbsentOrEqual(dataDir.resolve(RootKeys.CHECK_FILE), check);
       switch (source) {
-        case GeneratedFile() -> write(dataDir.resolve(RootKeys.GENERATED_FILE), key);
+        case GeneratedFile() ->
+            write(SecretLinks.target(dataDir.resolve(RootKeys.GENERATED_FILE)), key);
         case Passphrase passphrase -> write(dataDir.resolve(RootKeys.SEALED_FILE), key);
         case Outside outside -> write(dataDir.resolve(RootKeys.WRAPPED_FILE), key);
         case KeyFile file -> {
           // The check file will show whether the key is right.
         }
       }
+      // Last, since a folder with a check and no key does not start.
+      write(dataDir.resolve(RootKeys.CHECK_FILE), check);
     } catch (IOException failed) {
       throw new StartException(
           "cannot write the root key to " + dataDir + ": " + Reason.of(failed));
@@ -119,9 +123,15 @@ public record RootKeyShare(Form form, byte[] key, byte[] check) {
   }
 
   private static void write(Path file, byte[] content) throws IOException {
+    requireAbsentOrEqual(file, content);
     if (Files.notExists(file)) {
       PrivateFile.write(file, content);
-    } else if (!MessageDigest.isEqual(content, PrivateFile.read(file, RootKeys.FILE_BYTES_MAX))) {
+    }
+  }
+
+  private static void requireAbsentOrEqual(Path file, byte[] content) throws IOException {
+    if (!Files.notExists(file)
+        && !MessageDigest.isEqual(content, PrivateFile.read(file, RootKeys.FILE_BYTES_MAX))) {
       throw new StartException(
           "the data folder " + file.getParent() + " has a different root key than the cluster");
     }

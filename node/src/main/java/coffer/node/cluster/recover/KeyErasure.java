@@ -3,7 +3,9 @@ package coffer.node.cluster.recover;
 import coffer.kms.rootkey.PrivateFile;
 import coffer.kms.rootkey.RootKeySource;
 import coffer.kms.rootkey.RootKeys;
+import coffer.kms.rootkey.VitalFile;
 import coffer.kms.stage.Reason;
+import coffer.node.config.StartException;
 import coffer.node.runtime.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,15 +16,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The erasure of the root key and the root credentials in the data folder of a removed node.
+ * The erasure of the root key and the root credentials in the data folder and the host folder of a
+ * removed node.
  *
  * <p>A notice of removal can be wrong: it may come from nodes that were put back to a snapshot. So
  * the files go only if the member that sent the notice has this very root key.
  *
  * @param fingerprint of the root key with which this node runs
+ * @param onHost erases them in the host folder
  */
 @NullMarked
-public record KeyErasure(Path folder, RootKeySource source, String fingerprint) {
+public record KeyErasure(
+    Path folder, RootKeySource source, String fingerprint, VitalFile.Change onHost) {
   private static final Logger LOG = LoggerFactory.getLogger(KeyErasure.class);
 
   /**
@@ -37,6 +42,11 @@ public record KeyErasure(Path folder, RootKeySource source, String fingerprint) 
           fingerprint,
           folder);
       return;
+    }
+    try {
+      onHost.run();
+    } catch (IOException | StartException failed) {
+      LOG.error("cannot erase the keys in the host folder: {}", Reason.of(failed));
     }
     try {
       for (var file : Folders.list(folder)) {
@@ -63,9 +73,10 @@ public record KeyErasure(Path folder, RootKeySource source, String fingerprint) 
     var name = String.valueOf(file.getFileName());
     return (name.startsWith(RootKeys.GENERATED_FILE) || name.startsWith("root-credentials"))
         && !name.startsWith(RootKeys.CHECK_FILE)
-        && Files.isRegularFile(file)
+        && (Files.isRegularFile(file) || Files.isSymbolicLink(file))
         && !(source instanceof RootKeySource.KeyFile(var own)
             && Files.exists(own)
+            && Files.exists(file)
             && Files.isSameFile(own, file));
   }
 }

@@ -7,6 +7,7 @@ import coffer.kms.rootkey.Rotation.Stage;
 import coffer.kms.stage.Reason;
 import coffer.node.config.DataFolder;
 import coffer.node.config.StartException;
+import coffer.node.config.WrappedCredentials;
 import coffer.node.index.StoppedIndex;
 import coffer.node.peer.tls.IdentityFiles;
 import coffer.node.runtime.Count;
@@ -28,13 +29,17 @@ public record FolderRotation(
     InstantSource clock,
     Consumer<String> progress) {
 
-  /** Moves the private keys of TLS and the audit log, which are needed before the index. */
+  /**
+   * Moves the private keys of TLS, the root credentials and the audit log, which are needed before
+   * the index.
+   */
   public void moveFiles() {
     if (stage() != Stage.SWITCHED) {
       return;
     }
     try {
       IdentityFiles.rewrap(DataFolder.tls(folder.path()), rootKey);
+      WrappedCredentials.rewrap(folder.path(), rootKey);
       var keys = AuditKeys.of(folder, rootKey);
       AuditRekey.run(AuditKeys.log(folder), keys.get(1), keys.getFirst());
     } catch (IOException failed) {

@@ -1,5 +1,6 @@
 package coffer.node.cluster.rotation;
 
+import coffer.kms.rootkey.GeneratedKeyFile;
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.rootkey.RootKeyException;
 import coffer.kms.rootkey.RootKeyRotation;
@@ -13,7 +14,9 @@ import coffer.kms.rootkey.Rotation.Stage;
 import coffer.kms.stage.Reason;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeSettings;
+import coffer.node.config.SecretLinks;
 import coffer.node.config.StartException;
+import coffer.node.folder.host.HostSecrets;
 import coffer.node.folder.part.StoreParts;
 import coffer.node.index.StoppedIndex;
 import coffer.node.index.log.DamagedLogException;
@@ -22,18 +25,21 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * The replacement of a stopped node's root key. Repeated with the same arguments, it goes on where
  * it was interrupted.
  *
  * @param settings those of the node until now
+ * @param secrets gives those of the locked folder
  * @param newKey a key file, or a copy of the file in which another node has the new key
  * @param newPassphrase the file with the passphrase of the new key
  * @param progress receives sentences for the operator
  */
 public record KeyReplacement(
     NodeSettings settings,
+    Function<DataFolder, HostSecrets> secrets,
     Optional<Path> newKey,
     Optional<Path> newPassphrase,
     InstantSource clock,
@@ -48,11 +54,13 @@ public record KeyReplacement(
     KeyStatus.requireKey(DataFolder.openUnlocked(settings.data()));
     var target = target();
     try (var folder = DataFolder.open(settings.data(), settings.zone())) {
+      var onHost = secrets.apply(folder);
+      onHost.findKey();
       var parts = StoreParts.of(folder, settings.rootKey(), clock);
       if (!parts.flaws().isEmpty()) {
         throw parts.refusal(parts.flaws());
       }
-      try (var key = rotated(folder, parts, target)) {
+      try (var key = rotated(folder, onHost, parts, target)) {
         finish(folder, key);
         advise(folder, key, target);
       }
@@ -85,7 +93,8 @@ public record KeyReplacement(
   }
 
   /** Returns the key of the folder after the switch, which an earlier run may have made. */
-  private RootKey rotated(DataFolder folder, StoreParts parts, RootKeySource target) {
+  private RootKey rotated(
+      DataFolder folder, HostSecrets onHost, StoreParts parts, RootKeySource target) {
     RootKey present;
     try {
       present = RootKeys.open(settings.rootKey(), folder.path());
@@ -98,6 +107,11 @@ public record KeyReplacement(
                 .map(file -> RootKeyRotation.read(file, target))
                 .orElseGet(RootKeyRotation::generate)) {
       parts.require(present);
+      // The new key must reach no drive, and no file of the operator's.
+      onHost.moveOffDrive(present);
+      if (target instanceof GeneratedFile) {
+        onHost.takeKey(present);
+      }
       boolean unfinished = present.rotation().stage() != Stage.DONE;
       if (next.fingerprint().equals(present.fingerprint()) || (unfinished && newKey.isEmpty())) {
         return kept(folder, present);
@@ -227,5 +241,10 @@ public record KeyReplacement(
         ("this node no longer needs key %s. Destroy it when all nodes are rotated, and coffer"
                 + " backup list shows no backup with it that you still need")
             .formatted(key.earlier().getFirst().fingerprint()));
+    if (target instanceof GeneratedFile) {
+      var replaced =
+          new GeneratedKeyFile(SecretLinks.target(file)).beside(key.earlier().getFirst());
+      progress.accept("until you delete it, that key is in " + replaced);
+    }
   }
 }

@@ -179,6 +179,11 @@ public record ClusterStatus(
     return with(trust.conditions(members), layout, backlogs);
   }
 
+  /** This status with the conditions of the root key and the root credentials. */
+  public ClusterStatus with(SecretsStanding secrets) {
+    return with(secrets.conditions(), layout, backlogs);
+  }
+
   /** This status with the conditions of the index nodes. */
   public ClusterStatus with(ChosenGroups chosen) {
     return with(IndexNodes.conditions(chosen), layout, backlogs);

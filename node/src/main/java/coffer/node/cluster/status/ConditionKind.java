@@ -204,6 +204,14 @@ public enum ConditionKind {
       Severity.INFO,
       "Check that each disk is mounted. Do not mount one over a folder that holds data: add it in"
           + " another folder, and drain the old one."),
+  SECRETS_EXPOSED(
+      Severity.INFO,
+      "For the key, run \"coffer root-key rotate\" and then \"coffer rekey\". For the credentials"
+          + " alone, run \"coffer root-credentials rotate\"."),
+  SECRETS_ON_DRIVE(
+      Severity.INFO,
+      "Erase that disk before it leaves your control, or name a host folder on another disk. A"
+          + " passphrase or a seal protects the key: see docs/operate/root-key.md."),
   DRIVES_DRAINING(Severity.INFO, "Wait: \"coffer drive list --data DIR\" shows what is left."),
   DATA_FOLDER_RESTORED(Severity.INFO, "The next start uses the data folder again."),
   SCRUB_BEHIND(

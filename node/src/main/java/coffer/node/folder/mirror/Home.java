@@ -166,6 +166,11 @@ public final class Home implements AutoCloseable {
     return run.map(chosen -> configured.runningFrom(chosen.home().folder())).orElse(configured);
   }
 
+  /** The settings with the data folder, whatever the node runs from. */
+  public NodeSettings configured() {
+    return configured;
+  }
+
   /** The data folder of the settings, which is a drive whatever the node runs from. */
   public Path dataFolder() {
     return configured.data();
@@ -268,6 +273,34 @@ public final class Home implements AutoCloseable {
         }
       } catch (IOException failed) {
         LOG.warn("cannot remove the mirror on {}: {}", seat.path(), Reason.of(failed));
+      }
+    }
+  }
+
+  /** A change of one of the node's other folders. */
+  public interface FolderChange {
+    void in(Path folder) throws IOException;
+  }
+
+  /**
+   * Changes the folder on each other drive that answers, current or not. Only logs a failure.
+   * Blocks.
+   */
+  public void changeOthers(FolderChange change) {
+    for (var seat : drives.rosters().seats()) {
+      var folder = seat.folder().path();
+      try {
+        if (!folder.equals(settings().data().normalize())) {
+          seat.drive()
+              .ask(
+                  () -> {
+                    change.in(folder);
+                    return true;
+                  })
+              .within(drives.timeouts().answer());
+        }
+      } catch (IOException failed) {
+        LOG.warn("cannot change {}: {}", folder, Reason.of(failed));
       }
     }
   }

@@ -2,6 +2,10 @@ package coffer.node.folder.mirror;
 
 import coffer.kms.rootkey.PrivateFile;
 import coffer.kms.rootkey.RootKeys;
+import coffer.kms.rootkey.VitalFile;
+import coffer.node.config.ExposedSecrets;
+import coffer.node.config.SecretLinks;
+import coffer.node.config.WrappedCredentials;
 import coffer.node.runtime.DiskErrors;
 import coffer.node.runtime.Folders;
 import coffer.node.runtime.mark.CheckedText;
@@ -9,6 +13,7 @@ import coffer.store.checksum.Hashes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,12 +28,11 @@ import java.util.TreeMap;
 final class KeyFiles {
   private static final int BYTES_MAX = 1 << 20;
   private static final String IDENTITY = "identity";
-  private static final String CREDENTIALS = "root-credentials";
+  private static final String CREDENTIALS = WrappedCredentials.FILE;
   private static final String DRIVES = "drives";
 
   private static final List<String> SECRETS =
       List.of(
-          RootKeys.GENERATED_FILE,
           RootKeys.SEALED_FILE,
           RootKeys.WRAPPED_FILE,
           RootKeys.CHECK_FILE,
@@ -36,12 +40,17 @@ final class KeyFiles {
           "tls/ca.key");
 
   /** The files that a running node replaces. */
-  private static final List<String> CHANGING = List.of(CREDENTIALS, "clock", DRIVES);
+  private static final List<String> CHANGING =
+      List.of(CREDENTIALS, ExposedSecrets.FILE, "clock", DRIVES);
 
   private final Map<String, byte[]> files;
 
-  private KeyFiles(Map<String, byte[]> files) {
+  /** The targets of the {@link SecretLinks}, whose content must reach no drive. */
+  private final Map<String, Path> links;
+
+  private KeyFiles(Map<String, byte[]> files, Map<String, Path> links) {
     this.files = files;
+    this.links = links;
   }
 
   static KeyFiles in(Path folder) throws IOException {
@@ -49,7 +58,28 @@ final class KeyFiles {
     for (var name : names(folder)) {
       read(folder, name).ifPresent(content -> files.put(name, content));
     }
-    return new KeyFiles(files);
+    var links = new TreeMap<String, Path>();
+    for (var name : SecretLinks.NAMES) {
+      if (Files.exists(folder.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
+        links.put(name, SecretLinks.target(folder.resolve(name)));
+      }
+    }
+    return new KeyFiles(files, links);
+  }
+
+  /**
+   * As {@link #in}, with the secrets that a folder of an earlier release still has in the clear.
+   * Until a start has moved them, its mirrors are their only other place.
+   */
+  static KeyFiles withUnmoved(Path folder) throws IOException {
+    var keys = in(folder);
+    for (var name : SecretLinks.NAMES) {
+      if (SecretLinks.isStored(folder.resolve(name))) {
+        keys.links.remove(name);
+        keys.files.put(name, VitalFile.read(folder.resolve(name)));
+      }
+    }
+    return keys;
   }
 
   private static List<String> names(Path folder) throws IOException {
@@ -101,7 +131,7 @@ final class KeyFiles {
         changed = true;
       }
     }
-    return changed ? new KeyFiles(now) : this;
+    return changed ? new KeyFiles(now, links) : this;
   }
 
   /** These files with the certificate authority that the node itself has just written. */
@@ -110,11 +140,12 @@ final class KeyFiles {
     for (var name : List.of("tls/ca.pem", "tls/ca.key")) {
       now.put(name, PrivateFile.read(folder.resolve(name), BYTES_MAX));
     }
-    return new KeyFiles(now);
+    return new KeyFiles(now, links);
   }
 
   private static boolean isIntact(String name, byte[] content) {
-    return !List.of(DRIVES, CREDENTIALS).contains(name) || CheckedText.isIntact(content);
+    return !List.of(DRIVES, CREDENTIALS, ExposedSecrets.FILE).contains(name)
+        || CheckedText.isIntact(content);
   }
 
   private boolean has(String name, Optional<byte[]> content) {
@@ -171,6 +202,14 @@ final class KeyFiles {
         }
       }
     }
+    for (var name : SecretLinks.NAMES) {
+      var target = links.get(name);
+      if (target != null) {
+        SecretLinks.set(folder.resolve(name), target);
+      } else if (!files.containsKey(name)) {
+        PrivateFile.erase(folder.resolve(name));
+      }
+    }
     for (var name : names(folder)) {
       if (!files.containsKey(name)) {
         PrivateFile.erase(folder.resolve(name));
@@ -184,6 +223,11 @@ final class KeyFiles {
       PrivateFile.erase(folder.resolve(name));
     }
     PrivateFile.erase(folder.resolve(CREDENTIALS));
+    for (var name : SecretLinks.NAMES) {
+      if (!SecretLinks.isMounted(folder.resolve(name))) {
+        PrivateFile.erase(folder.resolve(name));
+      }
+    }
     for (var file : Folders.list(folder.resolve("tls"))) {
       if (file.toString().endsWith(".key")) {
         PrivateFile.erase(file);

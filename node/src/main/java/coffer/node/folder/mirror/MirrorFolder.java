@@ -1,8 +1,10 @@
 package coffer.node.folder.mirror;
 
 import coffer.kms.durable.DurableFile;
+import coffer.kms.rootkey.VitalFile;
 import coffer.node.config.DataFolder;
 import coffer.node.config.MirrorPaths;
+import coffer.node.config.SecretLinks;
 import coffer.node.folder.part.Part;
 import coffer.node.folder.part.StoreParts;
 import coffer.node.index.checkpoint.TableCopy;
@@ -89,7 +91,9 @@ record MirrorFolder(Path drive, String id, boolean isDataFolder) {
 
   /** Whether there is anything for {@link #remove}. */
   boolean hasContent() {
-    return DataFolder.exists(path()) || Files.exists(Part.INDEX.in(path()));
+    return DataFolder.exists(path())
+        || Files.exists(Part.INDEX.in(path()))
+        || SecretLinks.NAMES.stream().map(path()::resolve).anyMatch(VitalFile::exists);
   }
 
   /** Begins anew with these keys and no log. Tables stay, since most may be of use. */

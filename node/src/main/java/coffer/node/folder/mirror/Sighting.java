@@ -4,6 +4,7 @@ import coffer.kms.rootkey.RootKeySource;
 import coffer.kms.stage.Reason;
 import coffer.node.config.DataFolder;
 import coffer.node.config.RootCredentials;
+import coffer.node.config.SecretLinks;
 import coffer.node.config.StartException;
 import coffer.node.folder.part.Part;
 import coffer.node.folder.part.StoreParts;
@@ -58,7 +59,10 @@ record Sighting(
       if (!parts.flaws().isEmpty()) {
         return flawed(drive, file, parts.text(parts.flaws()));
       }
-      RootCredentials.saved(path);
+      // A start renews the file in the host folder; only a damaged one on the drive is a flaw.
+      if (SecretLinks.isStored(RootCredentials.file(path))) {
+        RootCredentials.saved(path);
+      }
       var logs = LogExtent.in(Part.LOG.in(path));
       return logs.values().stream().anyMatch(log -> log.last() < log.mark())
           ? flawed(drive, file, "the log in " + path + " has lost acknowledged entries")

@@ -68,7 +68,7 @@ public final class StoppedMirrors {
       Rosters rosters, List<Rosters.Seat> mirrors, Change change, Consumer<String> tell)
       throws IOException {
     var home = rosters.home();
-    var keys = KeyFiles.in(home.folder().path());
+    var keys = KeyFiles.withUnmoved(home.folder().path());
     var updated = new ArrayList<Rosters.Seat>();
     for (var seat : rosters.seats()) {
       var folder = seat.folder();

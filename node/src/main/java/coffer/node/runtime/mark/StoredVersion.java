@@ -28,6 +28,8 @@ public enum StoredVersion {
   SEALED_ROOT_KEY("root-key.sealed", Form.FIRST_BYTE, 1),
   WRAPPED_ROOT_KEY("root-key.wrapped", Form.FIRST_BYTE, 1),
   ROOT_KEY_CHECK("root-key.check", Form.FIRST_BYTE, 3),
+  WRAPPED_CREDENTIALS("root-credentials.wrapped", Form.PROPERTY, 1),
+  EXPOSED("exposed", Form.PROPERTY, 1),
   CERTIFIED_KEYS("tls/ca.key", Form.FIRST_BYTE, 1),
   LOG("raft/*/current/log_*", Form.LOG_HEADER, 1),
   LOG_MARK("raft/*.mark", Form.SLOTS, TwoSlotFile.VERSION),

@@ -18,6 +18,7 @@ final class KeyErasureTest {
   private static final Set<String> FILES =
       Set.of(
           "identity",
+          "on-host",
           "root-key",
           "root-key.copy",
           "root-key.sealed",
@@ -25,6 +26,7 @@ final class KeyErasureTest {
           "root-key.check",
           "root-key.mine",
           "root-credentials",
+          "root-credentials.wrapped",
           "root-credentials.copy");
 
   @TempDir Path folder;
@@ -33,7 +35,11 @@ final class KeyErasureTest {
     for (var name : FILES) {
       Files.writeString(folder.resolve(name), name);
     }
-    new KeyErasure(folder, new RootKeySource.KeyFile(folder.resolve("root-key.mine")), "ab12")
+    new KeyErasure(
+            folder,
+            new RootKeySource.KeyFile(folder.resolve("root-key.mine")),
+            "ab12",
+            () -> Files.delete(folder.resolve("on-host")))
         .runIfKeyIsAmong(RemovalNotices.rootKeysIn(notice));
     return Folders.list(folder).stream()
         .map(file -> String.valueOf(file.getFileName()))

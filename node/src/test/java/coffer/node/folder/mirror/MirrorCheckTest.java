@@ -31,7 +31,7 @@ final class MirrorCheckTest extends MirrorsFixture {
 
   @Test
   void damageToKeysLogOrIndexIsFoundAndRepaired() throws IOException {
-    var kinds = List.of("root-key", "log_inprogress_\\d+", "sst");
+    var kinds = List.of("root-key.check", "log_inprogress_\\d+", "sst");
     try (var store = MirroredStore.create(root(), 2)) {
       for (var kind : kinds) {
         store.put(kind);

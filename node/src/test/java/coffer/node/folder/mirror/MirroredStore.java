@@ -3,10 +3,11 @@ package coffer.node.folder.mirror;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.kms.rootkey.RootKeys;
 import coffer.node.config.DataFolder;
+import coffer.node.config.HostFolder;
 import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
+import coffer.node.folder.host.HostSecrets;
 import coffer.node.index.checkpoint.MirroredGroup;
 import coffer.node.index.database.IndexRows;
 import coffer.node.index.log.standalone.StandaloneLogs;
@@ -17,6 +18,7 @@ import coffer.node.storage.drive.DriveTimeouts;
 import coffer.worker.Workers;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
@@ -75,7 +77,8 @@ final class MirroredStore implements AutoCloseable {
     this.settings = settings;
     home = Home.choose(settings, Set.of(), TIMEOUTS);
     folder = DataFolder.open(path(), settings.zone());
-    RootKeys.open(settings.rootKey(), path()).close();
+    var host = HostFolder.at(settings.data().getParent().resolveSibling("host"));
+    new HostSecrets(host, settings, folder).openKey().close();
     home.begin(true);
     region = new IndexRows(path().resolve("index/region"));
     zone = new IndexRows(path().resolve("index/zone"));
@@ -146,7 +149,11 @@ final class MirroredStore implements AutoCloseable {
     Folders.delete(to);
     try (var files = Files.walk(from)) {
       for (var file : files.toList()) {
-        Files.copy(file, to.resolve(from.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
+        Files.copy(
+            file,
+            to.resolve(from.relativize(file)),
+            StandardCopyOption.COPY_ATTRIBUTES,
+            LinkOption.NOFOLLOW_LINKS);
       }
     }
   }

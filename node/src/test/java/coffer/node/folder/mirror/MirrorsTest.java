@@ -210,12 +210,13 @@ final class MirrorsTest extends MirrorsFixture {
           copy(file, root().resolve(log).resolve(file.getFileName()));
         }
       }
-      var built = Files.getLastModifiedTime(mirror(1).resolve("root-key"));
+      var built = Files.getLastModifiedTime(mirror(1).resolve("root-key.check"));
       try (var store = open(2)) {
         assertEquals(drive(0), store.path());
         store.put("b");
       }
-      assertEquals(built, Files.getLastModifiedTime(mirror(1).resolve("root-key")), "not rebuilt");
+      assertEquals(
+          built, Files.getLastModifiedTime(mirror(1).resolve("root-key.check")), "not rebuilt");
       Folders.delete(drive(0));
       try (var store = open(2)) {
         assertTrue(store.has("a") && store.has("b"));
@@ -230,7 +231,10 @@ final class MirrorsTest extends MirrorsFixture {
       store.put("a");
       unmount(1);
       await(() -> store.current().equals(List.of(mirror(2), mirror(3))));
-      try (var key = Files.newInputStream(mirror(2).resolve("root-key"))) {
+      assertEquals(
+          Files.readSymbolicLink(drive(0).resolve("root-key")),
+          Files.readSymbolicLink(mirror(3).resolve("root-key")));
+      try (var key = Files.newInputStream(mirror(2).resolve("root-key.check"))) {
         var zeros = new byte[key.available()];
         store.uses.put(drive(2), Use.LEAVING);
         await(() -> !Files.exists(drive(2).resolve("roster.lock")));
@@ -245,7 +249,7 @@ final class MirrorsTest extends MirrorsFixture {
   void nodeLeavesADataFolderThatFails() throws IOException {
     try (var store = MirroredStore.create(root(), 3)) {
       store.put("a");
-      Files.delete(drive(0).resolve("root-key"));
+      Files.delete(drive(0).resolve("root-key.check"));
       await(store.restarted::get);
       assertThrows(CompletionException.class, () -> store.put("late"));
     }

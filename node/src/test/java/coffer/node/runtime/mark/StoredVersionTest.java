@@ -59,7 +59,7 @@ final class StoredVersionTest {
 
   private static byte[] content(StoredVersion mark, int version) {
     return switch (mark) {
-      case IDENTITY, PLACE, DRIVES, FENCED ->
+      case IDENTITY, PLACE, DRIVES, FENCED, WRAPPED_CREDENTIALS, EXPOSED ->
           text("node=0\nversion=" + version + "\nzone=z\n# check=0\n");
       case PEERS -> text("node.0=a b c\n".repeat(1000) + "version=" + version + "\n# check=0\n");
       case ROOT_KEY, SEALED_ROOT_KEY, WRAPPED_ROOT_KEY, ROOT_KEY_CHECK, CERTIFIED_KEYS ->

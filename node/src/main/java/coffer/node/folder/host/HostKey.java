@@ -1,0 +1,195 @@
+package coffer.node.folder.host;
+
+import coffer.kms.rootkey.GeneratedKeyFile;
+import coffer.kms.rootkey.PrivateFile;
+import coffer.kms.rootkey.RootKey;
+import coffer.kms.rootkey.RootKeyException;
+import coffer.kms.rootkey.RootKeySource;
+import coffer.kms.rootkey.RootKeys;
+import coffer.kms.rootkey.VitalFile;
+import coffer.node.config.DataFolder;
+import coffer.node.config.MirrorPaths;
+import coffer.node.config.NodeSettings;
+import coffer.node.config.SecretLinks;
+import coffer.node.runtime.Folders;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The generated root key of a locked folder. A key is durable in the host folder before any other
+ * copy is erased. Methods block.
+ *
+ * @param configured with the data folder and the drives, even if {@code folder} is a mirror
+ */
+record HostKey(HostPlace place, NodeSettings configured, DataFolder folder) {
+  private static final Logger LOG = LoggerFactory.getLogger(HostKey.class);
+
+  /** The key in use, and those that it has replaced. */
+  private static final String FILES = "root-key(\\.[0-9a-f]{16})?";
+
+  Path link() {
+    return folder.path().resolve(SecretLinks.KEY);
+  }
+
+  GeneratedKeyFile file() {
+    return new GeneratedKeyFile(place.path().resolve(SecretLinks.KEY));
+  }
+
+  /** Links to the file in the host folder, so that a key which is written next goes there. */
+  void expect() throws IOException {
+    place.claim();
+    SecretLinks.set(link(), file().path());
+  }
+
+  /**
+   * Lets {@code root-key} lead to the folder's key, or in a new folder to where it is generated.
+   * The key of an earlier release stays where it is.
+   *
+   * @throws RootKeyException if this machine does not have the key
+   */
+  void find() throws IOException {
+    if (!VitalFile.exists(folder.path().resolve(RootKeys.CHECK_FILE))) {
+      if (!Files.exists(link())) {
+        expect();
+      }
+      return;
+    }
+    var linked = SecretLinks.target(link());
+    if (!place.isOfCoffer(linked) && opensFolder(linked)) {
+      // A copy that an operator has put there often has the mode of its way, such as that of scp.
+      if (isStoredIn(folder.path()) && !PrivateFile.isOwnerOnly(linked)) {
+        Files.setPosixFilePermissions(linked, PosixFilePermissions.fromString("rw-------"));
+      }
+      return;
+    }
+    var found = search(linked).or(this::rebuild);
+    if (found.isPresent()) {
+      try (var key = found.get()) {
+        take(key);
+      }
+    } else if (!Files.exists(link())) {
+      throw missing(linked);
+    }
+  }
+
+  private boolean opensFolder(Path file) throws IOException {
+    try (var key = new GeneratedKeyFile(file).read().orElse(null)) {
+      return key != null && GeneratedKeyFile.opens(key, folder.path());
+    }
+  }
+
+  /** The last resort, if no file on this machine has the folder's key. */
+  private Optional<RootKey> rebuild() {
+    return Optional.empty();
+  }
+
+  private Optional<RootKey> search(Path linked) throws IOException {
+    var files = new ArrayList<Path>();
+    if (place.isKnown()) {
+      files.add(file().path());
+    }
+    files.add(linked);
+    for (var other : place.of(folder.nodeId())) {
+      files.add(other.resolve(SecretLinks.KEY));
+      files.addAll(keyFilesIn(other));
+    }
+    // The Debian package of earlier releases has generated a key file of its own.
+    Optional.ofNullable(System.getProperty("coffer.package-key"))
+        .map(Path::of)
+        .filter(Files::isReadable)
+        .ifPresent(files::add);
+    // An earlier release has left the key there, or an operator has put it there.
+    files.add(configured.data().resolve(SecretLinks.KEY));
+    configured.drives().forEach(at -> files.add(MirrorPaths.mirror(at).resolve(SecretLinks.KEY)));
+    for (var file : files) {
+      var keys = new GeneratedKeyFile(file).readBoth();
+      var fitting =
+          keys.stream().filter(key -> GeneratedKeyFile.opens(key, folder.path())).findFirst();
+      keys.stream().filter(key -> !fitting.equals(Optional.of(key))).forEach(RootKey::close);
+      if (fitting.isPresent()) {
+        return fitting;
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static List<Path> keyFilesIn(Path place) throws IOException {
+    return Folders.list(place).stream()
+        .filter(file -> String.valueOf(file.getFileName()).matches(FILES))
+        .toList();
+  }
+
+  private RootKeyException missing(Path linked) {
+    var expected = file().path();
+    return new RootKeyException(
+        ("the root key of %s is not on this machine: %s is missing%s. Put your copy of the key"
+                + " there, or into the data folder as root-key, and start again. If the store has"
+                + " another host folder, a passphrase, a key file or a seal, configure that")
+            .formatted(
+                configured.data(),
+                expected,
+                Files.isSymbolicLink(link()) && !linked.equals(expected)
+                    ? ", and so is " + linked
+                    : ""));
+  }
+
+  /** Makes the host folder's file that of this key, and the folder's own a link to it. */
+  void take(RootKey key) throws IOException {
+    place.claim();
+    file().write(key);
+    clear(folder.path(), key);
+  }
+
+  /**
+   * Whether a folder has a key in the clear that is Coffer's to move. A file that {@code
+   * root-key-file} names is not.
+   */
+  boolean isStoredIn(Path other) throws IOException {
+    var file = other.resolve(SecretLinks.KEY);
+    return SecretLinks.isStored(file) && !isNamed(file, configured.rootKey());
+  }
+
+  private static boolean isNamed(Path file, RootKeySource source) throws IOException {
+    return source instanceof RootKeySource.KeyFile(var own)
+        && Files.exists(own)
+        && Files.exists(file)
+        && Files.isSameFile(own, file);
+  }
+
+  /** Replaces the key file of a folder by a link. Any other key in it goes to the host folder. */
+  void clear(Path other, RootKey key) throws IOException {
+    var own = other.resolve(SecretLinks.KEY);
+    if (SecretLinks.isStored(own) && !Files.isSymbolicLink(own)) {
+      place.claim();
+      file().keepOthers(new GeneratedKeyFile(own), key);
+    }
+    SecretLinks.set(own, file().path());
+  }
+
+  /**
+   * Erases from one folder within the host folder this key and those that it has replaced.
+   *
+   * @param source its file stays
+   */
+  static void erase(Path place, RootKey key, RootKeySource source) throws IOException {
+    var known = key.all().stream().map(RootKey::recognition).toList();
+    var files = new ArrayList<>(List.of(place.resolve(SecretLinks.KEY)));
+    files.addAll(keyFilesIn(place));
+    for (var file : files) {
+      var keys = new GeneratedKeyFile(file).readBoth();
+      boolean areKnown = keys.stream().map(RootKey::recognition).allMatch(known::contains);
+      keys.forEach(RootKey::close);
+      if (!keys.isEmpty() && areKnown && !isNamed(file, source)) {
+        PrivateFile.erase(file);
+        LOG.info("erased {}", file);
+      }
+    }
+  }
+}
