@@ -61,4 +61,23 @@ public record ObjectInfo(
     return new ObjectInfo(
         key, size, etag, lastModified, headers, encryption, checksum, changed, parts);
   }
+
+  /** Returns a copy with different checksums. */
+  public ObjectInfo withChecksums(Optional<Checksum> changed, List<PartInfo> changedParts) {
+    return new ObjectInfo(
+        key, size, etag, lastModified, headers, encryption, changed, versionId, changedParts);
+  }
+
+  /** Returns a copy with a different checksum of the whole object. */
+  public ObjectInfo withChecksum(Optional<Checksum> changed) {
+    return withChecksums(changed, parts);
+  }
+
+  /**
+   * Whether the object or one of its parts has a {@linkplain Checksum#isSealed sealed} checksum.
+   */
+  public boolean hasSealedChecksums() {
+    return checksum.filter(Checksum::isSealed).isPresent()
+        || parts.stream().anyMatch(part -> part.checksum().filter(Checksum::isSealed).isPresent());
+  }
 }

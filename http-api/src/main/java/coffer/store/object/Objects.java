@@ -102,10 +102,33 @@ public interface Objects {
     return info(bucket, key, versionId);
   }
 
-  /** A version of an object. */
-  interface Handle {
+  /** The metadata of a version. */
+  interface Described {
+    /** Its checksums may be sealed. */
     ObjectInfo info();
 
+    /**
+     * Returns the metadata with open checksums for the parts that lie within {@code [from, from +
+     * length)}, and for the object if that is all of it. The caller must authorize showing them.
+     */
+    default CompletionStage<ObjectInfo> withChecksums(long from, long length, Requester requester) {
+      return CompletableFuture.completedFuture(info());
+    }
+  }
+
+  /**
+   * Completes a result of {@link #info} or {@link #infoWithParts} so that its checksums can be
+   * opened. If they are sealed, the version is looked up again, and may be a later one.
+   */
+  default CompletionStage<Optional<Described>> describe(
+      Bucket bucket, Optional<String> versionId, Optional<ObjectInfo> found) {
+    return found.filter(ObjectInfo::hasSealedChecksums).isPresent()
+        ? find(bucket, found.get().key(), versionId).thenApply(again -> again.map(same -> same))
+        : CompletableFuture.completedFuture(found.map(info -> () -> info));
+  }
+
+  /** A version of an object. */
+  interface Handle extends Described {
     /**
      * Reads and decrypts the range {@code [from, from + length)}, which must be within the object.
      * Fails if a key is unusable.

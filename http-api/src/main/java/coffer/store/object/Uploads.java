@@ -90,8 +90,10 @@ public interface Uploads {
    * minutes, repeating a successful call succeeds with the same ETag; another call for that upload
    * gets NoSuchUpload. Fails with InvalidPart, InvalidPartOrder, EntityTooSmall, BadDigest,
    * PreconditionFailed, NoSuchUpload.
+   *
+   * @param requester without the key of an upload under SSE-C, the result has no checksum
    */
-  CompletionStage<ObjectInfo> complete(Complete complete);
+  CompletionStage<ObjectInfo> complete(Complete complete, Requester requester);
 
   /**
    * Aborts an upload and discards its parts. Does nothing if the upload has been completed, for as
@@ -102,9 +104,11 @@ public interface Uploads {
 
   /**
    * Lists parts with numbers greater than {@code afterNumber} in ascending order, at most {@code
-   * limit} + 1, so that the caller can see whether there are more.
+   * limit} + 1, so that the caller can see whether there are more. Unless the upload has an
+   * algorithm, their checksums may be sealed.
    */
-  CompletionStage<List<Part>> parts(Bucket bucket, Upload upload, int afterNumber, int limit);
+  CompletionStage<List<Part>> parts(
+      Bucket bucket, Upload upload, int afterNumber, int limit, Requester requester);
 
   /**
    * The parameters of a listing of uploads, sorted by key and upload ID.

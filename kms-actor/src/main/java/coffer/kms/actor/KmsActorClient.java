@@ -1,6 +1,7 @@
 package coffer.kms.actor;
 
 import coffer.kms.actor.OpenedKeys.Slot;
+import coffer.kms.envelope.ChecksumKey;
 import coffer.kms.envelope.DataKey;
 import coffer.kms.envelope.DataKeys;
 import coffer.kms.envelope.KeyBinding;
@@ -14,6 +15,7 @@ import coffer.kms.stage.StageFailure;
 import coffer.policy.Principal;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -81,6 +83,23 @@ public final class KmsActorClient implements DataKeys {
     return here.isPresent()
         ? CompletableFuture.completedFuture(here.get())
         : ask(replyTo -> new KmsActor.Open(under, wrapped, binding, caller, replyTo));
+  }
+
+  @Override
+  public List<ChecksumKey> checksumKeys(
+      SealedKey under, List<ChecksumKey.Source> sources, Principal caller) {
+    // A cached key may be zeroed while in use, which only the tag of a data key reveals.
+    if (sources.stream().allMatch(ChecksumKey.Source::isStream)) {
+      var cached = opened.peek(Slot.of(under, caller));
+      try {
+        if (cached.isPresent()) {
+          return ChecksumKey.derive(cached.get(), sources);
+        }
+      } catch (TamperedException evicted) {
+        return keys.checksumKeys(under, sources);
+      }
+    }
+    return keys.checksumKeys(under, sources);
   }
 
   @Override

@@ -106,6 +106,11 @@ public final class OpenedKeys {
     return Optional.of(found.key());
   }
 
+  /** As {@link #getForDecryption}, for work that needs no permission and counts as no use. */
+  Optional<byte[]> peek(Slot slot) {
+    return Optional.ofNullable(concurrentView.get(slot)).map(Opened::key);
+  }
+
   /** Number of uses that found their key. */
   public long hits() {
     return hits.sum();

@@ -6,6 +6,7 @@ import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -94,6 +95,21 @@ public final class CustomerKey {
       var opened = DataKey.copyOf(key);
       Arrays.fill(key, (byte) 0);
       return opened;
+    } finally {
+      Arrays.fill(wrapping, (byte) 0);
+    }
+  }
+
+  /** Whether the sealed key stands for this key. */
+  public boolean matches(SealedKey under) {
+    return MessageDigest.isEqual(under.blob(), sealed(Arrays.copyOf(under.blob(), SALT_BYTES)));
+  }
+
+  /** Derives the keys of checksums, like {@link DataKeys#checksumKeys}. This key must match. */
+  public List<ChecksumKey> checksumKeys(SealedKey under, List<ChecksumKey.Source> sources) {
+    var wrapping = wrappingKey(under);
+    try {
+      return ChecksumKey.derive(wrapping, sources);
     } finally {
       Arrays.fill(wrapping, (byte) 0);
     }

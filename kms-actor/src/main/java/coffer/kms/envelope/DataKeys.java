@@ -1,6 +1,7 @@
 package coffer.kms.envelope;
 
 import coffer.policy.Principal;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
@@ -37,6 +38,16 @@ public interface DataKeys {
    * @param key stays open until the stage completes
    */
   CompletionStage<byte[]> wrap(SealedKey under, DataKey key, KeyBinding binding, Principal caller);
+
+  /**
+   * Derives the keys of checksums. This is no KMS call: it checks no policy or state, and is not
+   * audited, so whoever shows a checksum must authorize that. Never blocks.
+   *
+   * @param caller whose cached key may save work
+   * @throws coffer.kms.key.KmsException if the KMS key or its material is missing
+   */
+  List<ChecksumKey> checksumKeys(
+      SealedKey under, List<ChecksumKey.Source> sources, Principal caller);
 
   /**
    * Whether no rotation has replaced the material that sealed this key. Whoever keeps a sealed key

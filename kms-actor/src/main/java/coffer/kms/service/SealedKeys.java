@@ -1,5 +1,6 @@
 package coffer.kms.service;
 
+import coffer.kms.envelope.ChecksumKey;
 import coffer.kms.envelope.SealedKey;
 import coffer.kms.key.CiphertextBlob;
 import coffer.kms.key.KeyStateRules;
@@ -14,6 +15,7 @@ import coffer.kms.operation.GenerateDataKey;
 import coffer.kms.ring.KeyRecord;
 import coffer.policy.Principal;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -207,6 +209,16 @@ public final class SealedKeys {
     access.report(
         GENERATE, key, sealed.context(), byS3(caller, sealed.context()), Optional.empty());
     return plaintext;
+  }
+
+  /** See {@link coffer.kms.envelope.DataKeys#checksumKeys}. */
+  public List<ChecksumKey> checksumKeys(SealedKey sealed, List<ChecksumKey.Source> sources) {
+    var plaintext = openedUnder(usableKey(sealed, KeyOperator.PRINCIPAL), sealed);
+    try {
+      return ChecksumKey.derive(plaintext, sources);
+    } finally {
+      Arrays.fill(plaintext, (byte) 0);
+    }
   }
 
   private KeyRecord usableKey(SealedKey sealed, Principal caller) {

@@ -1,12 +1,15 @@
 package coffer.node.index;
 
 import coffer.node.index.quota.Quotas;
+import coffer.node.index.record.Completion;
+import coffer.node.index.record.CompletionKeys;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.Garbage;
 import coffer.node.index.record.Judged;
 import coffer.node.index.record.NewKeys;
 import coffer.node.index.record.NewStreams;
 import coffer.node.index.record.ObjectRecord;
+import coffer.node.index.record.StreamKey;
 import coffer.node.index.record.StreamOwner;
 import coffer.node.index.record.StreamPage;
 import coffer.node.index.record.UploadRecord;
@@ -172,6 +175,20 @@ public interface ObjectIndex {
   CompletionStage<Optional<StreamPage>> streams(StreamOwner owner, int afterNumber);
 
   /**
+   * As {@link #streams}, without inline data. Needs the feature level of sealed checksums.
+   *
+   * @param limit at most {@link StreamPage#WITHOUT_DATA_MAX} are returned
+   */
+  CompletionStage<Optional<StreamPage>> streamsWithoutData(
+      StreamOwner owner, int afterNumber, int limit);
+
+  /**
+   * Seals the checksums of at most {@link StreamKey#AT_ONCE_MAX} streams, and changes nothing that
+   * a client sees. Fails with ConditionalRequestConflict if the owner no longer has one of them.
+   */
+  CompletionStage<Void> sealChecksums(StreamOwner owner, List<StreamKey> streams);
+
+  /**
    * Commits streams that were encrypted anew, and returns whether their owner has the new
    * encryption now. Fails with ConditionalRequestConflict if it has changed since the streams were
    * read.
@@ -214,10 +231,10 @@ public interface ObjectIndex {
    * Assembles the object from the listed parts: checks them and computes size, ETag and checksum.
    *
    * @param opaqueEtag the ETag to use under {@link Objects.EtagRule#OPAQUE}
-   * @return the object, without its parts
+   * @param keys needed if the request has checksums and those of the parts are sealed
    */
-  CompletionStage<ObjectInfo> completeUpload(
-      Uploads.Complete complete, String opaqueEtag, Instant now);
+  CompletionStage<Completion> completeUpload(
+      Uploads.Complete complete, String opaqueEtag, Instant now, Optional<CompletionKeys> keys);
 
   /**
    * Fails with NoSuchUpload if the upload is not in progress; see {@link UploadRecord#isCompleted}.

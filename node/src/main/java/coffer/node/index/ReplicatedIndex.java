@@ -6,12 +6,15 @@ import coffer.node.index.call.IndexCalls;
 import coffer.node.index.call.IndexReply;
 import coffer.node.index.group.IndexGroup;
 import coffer.node.index.quota.Quotas;
+import coffer.node.index.record.Completion;
+import coffer.node.index.record.CompletionKeys;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.Garbage;
 import coffer.node.index.record.Judged;
 import coffer.node.index.record.NewKeys;
 import coffer.node.index.record.NewStreams;
 import coffer.node.index.record.ObjectRecord;
+import coffer.node.index.record.StreamKey;
 import coffer.node.index.record.StreamOwner;
 import coffer.node.index.record.StreamPage;
 import coffer.node.index.record.UploadRecord;
@@ -343,11 +346,23 @@ record ReplicatedIndex(
 
   @Override
   public CompletionStage<Optional<StreamPage>> streams(StreamOwner owner, int afterNumber) {
-    var list = new IndexCall.ListStreams(owner, afterNumber);
+    var list = new IndexCall.ListStreams(owner, afterNumber, Optional.empty());
     return features
         .apply(FeatureCheck.REENCRYPTION)
         .thenCompose(_ -> call(owner.bucket(), list, IndexReply.Streams.class))
         .thenApply(IndexReply.Streams::page);
+  }
+
+  @Override
+  public CompletionStage<Optional<StreamPage>> streamsWithoutData(
+      StreamOwner owner, int afterNumber, int limit) {
+    var list = new IndexCall.ListStreams(owner, afterNumber, Optional.of(limit));
+    return call(owner.bucket(), list, IndexReply.Streams.class).thenApply(IndexReply.Streams::page);
+  }
+
+  @Override
+  public CompletionStage<Void> sealChecksums(StreamOwner owner, List<StreamKey> streams) {
+    return change(owner.bucket(), new IndexCall.SealChecksums(owner, streams));
   }
 
   @Override
@@ -398,13 +413,13 @@ record ReplicatedIndex(
   }
 
   @Override
-  public CompletionStage<ObjectInfo> completeUpload(
-      Uploads.Complete complete, String opaqueEtag, Instant now) {
+  public CompletionStage<Completion> completeUpload(
+      Uploads.Complete complete, String opaqueEtag, Instant now, Optional<CompletionKeys> keys) {
     return call(
             complete.bucket(),
-            new IndexCall.CompleteUpload(complete, opaqueEtag, now),
+            new IndexCall.CompleteUpload(complete, opaqueEtag, now, keys),
             IndexReply.Info.class)
-        .thenApply(IndexReply.Info::info);
+        .thenApply(reply -> new Completion(reply.info(), reply.sealed()));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package coffer.node.object;
 
+import coffer.kms.envelope.ChecksumKey;
 import coffer.kms.envelope.SealedKey;
 import coffer.kms.service.KeyOperator;
 import coffer.kms.stage.StageFailure;
@@ -28,6 +29,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.KillSwitches;
@@ -187,13 +189,27 @@ public final class Reencryptor {
       var holdExpiry = KillSwitches.shared("reencryption");
       try (var _ = streams.holds().hold(blobIds(extents), holdExpiry::abort)) {
         for (var old : extents) {
-          written.add(new NewStreams.Replacement(old.streamId(), rewrite(old, holdExpiry)));
+          var fresh = rewrite(old, holdExpiry);
+          // It must be discarded even if its checksum key cannot be had.
+          written.add(new NewStreams.Replacement(old.streamId(), fresh));
+          written.set(written.size() - 1, withChecksumKeys(old, fresh));
         }
         return written;
       } catch (RuntimeException failure) {
         discard(written);
         throw failure;
       }
+    }
+
+    private NewStreams.Replacement withChecksumKeys(Extent old, Extent fresh) {
+      var keys = streams.checksumKeys();
+      Function<Extent, ChecksumKey> keyOf =
+          stream -> keys.of(owner.bucket(), stream, plan.requester());
+      return new NewStreams.Replacement(
+          old.streamId(),
+          fresh,
+          Optional.of(old).filter(Extent::hasSealedChecksum).map(keyOf),
+          Optional.of(fresh).filter(_ -> keys.seals(newKey)).map(keyOf));
     }
 
     private Extent rewrite(Extent old, SharedKillSwitch holdExpiry) {
@@ -265,7 +281,7 @@ public final class Reencryptor {
     @Override
     public CompletionStage<Body.Digests> digests() {
       return CompletableFuture.completedFuture(
-          new Body.Digests(extent.plainLength(), extent.checksum(), Optional.empty()));
+          new Body.Digests(extent.plainLength(), Optional.empty(), Optional.empty()));
     }
   }
 

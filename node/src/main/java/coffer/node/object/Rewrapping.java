@@ -81,6 +81,7 @@ record Rewrapping(
         .thenCompose(
             under ->
                 wrapped(object.extents(), under, List.of())
+                    .thenCompose(keys -> sealChecksums(object, under).thenApply(_ -> keys))
                     .thenCompose(
                         keys ->
                             commit(
@@ -91,6 +92,14 @@ record Rewrapping(
                                     changed,
                                     under,
                                     keys))));
+  }
+
+  /** The data keys stay, so checksums that are sealed before the move end with the new KMS key. */
+  private CompletionStage<Boolean> sealChecksums(ObjectRecord object, SealedKey under) {
+    return streams.checksumKeys().seals(under)
+            && object.extents().stream().anyMatch(Extent::hasOpenChecksum)
+        ? new ChecksumSealing(index, streams, _ -> false).seal(owner(object.info()))
+        : CompletableFuture.completedFuture(false);
   }
 
   /** The index checks the lock before the size, so the pages need no check of their own. */

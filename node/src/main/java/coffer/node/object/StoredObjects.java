@@ -1,13 +1,16 @@
 package coffer.node.object;
 
+import coffer.kms.stage.StageFailure;
 import coffer.node.index.ObjectIndex;
 import coffer.node.index.record.Appends;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.ObjectRecord;
+import coffer.node.index.record.SealedChecksums;
 import coffer.node.index.record.StreamOwner;
 import coffer.store.StoreException;
 import coffer.store.acl.Acl;
 import coffer.store.bucket.Bucket;
+import coffer.store.checksum.Checksum;
 import coffer.store.encryption.ObjectEncryption;
 import coffer.store.event.Origin;
 import coffer.store.lock.LockChange;
@@ -84,8 +87,16 @@ public final class StoredObjects implements Objects {
               return streams
                   .writer()
                   .committed(put.bucket(), extent, index.put(put.bucket(), record, put.condition()))
-                  .thenApply(version -> asStored(record.info()).withVersionId(version));
+                  .thenApply(version -> asStored(record.info()).withVersionId(version))
+                  .thenCompose(info -> withOwnChecksum(info, put));
             });
+  }
+
+  /** For an object that consists of the body alone. */
+  private static CompletionStage<ObjectInfo> withOwnChecksum(ObjectInfo info, Put put) {
+    return info.hasSealedChecksums()
+        ? put.body().digests().thenApply(digests -> info.withChecksum(digests.checksum()))
+        : CompletableFuture.completedFuture(info);
   }
 
   private static ObjectInfo asStored(ObjectInfo written) {
@@ -124,7 +135,23 @@ public final class StoredObjects implements Objects {
                             put.bucket(),
                             record(put, extent, Optional.empty()),
                             offset,
-                            put.condition())));
+                            put.condition()))
+                    .thenCompose(info -> afterAppend(info, put, extent)));
+  }
+
+  /** The append is committed, so a failure here costs only the checksum in its answer. */
+  private CompletionStage<ObjectInfo> afterAppend(ObjectInfo info, Put put, Extent added) {
+    var kind = info.checksum().filter(Checksum::isSealed);
+    if (kind.isEmpty()
+        || (kind.get().type() == Checksum.Type.FULL_OBJECT && info.size() == added.plainLength())) {
+      return withOwnChecksum(info, put);
+    }
+    var owner = StreamOwner.object(put.bucket(), put.key(), Optional.empty());
+    return streams
+        .checksums()
+        .afterAppend(index, owner, kind.get(), added.streamId(), put.requester())
+        .exceptionally(_ -> Optional.empty())
+        .thenApply(info::withChecksum);
   }
 
   private CompletionStage<Extent> stored(Put put) {
@@ -147,7 +174,7 @@ public final class StoredObjects implements Objects {
             extent.lastModified(),
             put.headers(),
             put.encryption(),
-            extent.checksum(),
+            extent.checksum().map(own -> own.isSealed() ? SealedChecksums.withoutValue(own) : own),
             versionId,
             List.of());
     return new ObjectRecord(info, List.of(extent));
@@ -197,6 +224,21 @@ public final class StoredObjects implements Objects {
       return record.info();
     }
 
+    /** If the key is gone, the client gets the error of a read, which checks its rights first. */
+    @Override
+    public CompletionStage<ObjectInfo> withChecksums(long from, long length, Requester requester) {
+      return streams
+          .checksums()
+          .within(bucket, record, from, length, requester)
+          .exceptionallyCompose(
+              failure ->
+                  streams
+                      .ciphers()
+                      .open(bucket, record.extents().getFirst(), requester)
+                      .thenCompose(
+                          _ -> CompletableFuture.failedStage(StageFailure.cause(failure))));
+    }
+
     @Override
     public CompletionStage<Plaintext> read(long from, long length, Requester requester) {
       return read(from, length, requester, TransferPace.FAST);
@@ -205,7 +247,8 @@ public final class StoredObjects implements Objects {
     @Override
     public CompletionStage<Plaintext> read(
         long from, long length, Requester requester, TransferPace pace) {
-      java.util.Objects.checkFromIndexSize(from, length, record.info().size());
+      java.util.Objects.checkFromIndexSize(
+          from, /* size= */ length, /* length= */ record.info().size());
       var failure = expired;
       if (failure != null) {
         return CompletableFuture.failedStage(failure);

@@ -7,11 +7,14 @@ import coffer.node.storage.CiphertextBuffers;
 import coffer.node.storage.SuspectChunks;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.util.function.BooleanSupplier;
 import org.apache.pekko.stream.Materializer;
 
 /** The encrypted streams that objects and uploads have in common, with their writer and reader. */
 public final class StoredStreams {
   private final StreamCiphers ciphers;
+  private final ChecksumKeys checksumKeys;
+  private final ObjectChecksums checksums;
   private final StreamWriter writer;
   private final StreamReader reader;
   private final WrappingKeys wrappingKeys;
@@ -21,6 +24,7 @@ public final class StoredStreams {
 
   /**
    * @param suspects learns what reads find lost, and is consulted before each
+   * @param sealsChecksums whether all nodes read sealed checksums; it must not block
    */
   public StoredStreams(
       DataKeys keys,
@@ -28,11 +32,14 @@ public final class StoredStreams {
       BlobStore blobs,
       Materializer materializer,
       Clock clock,
-      SuspectChunks suspects) {
+      SuspectChunks suspects,
+      BooleanSupplier sealsChecksums) {
     this.clock = clock;
     ids = new RandomIds(new SecureRandom());
     var memory = StreamBufferBudget.ofHeap();
-    ciphers = new StreamCiphers(keys);
+    checksumKeys = new ChecksumKeys(keys, sealsChecksums);
+    checksums = new ObjectChecksums(checksumKeys);
+    ciphers = new StreamCiphers(keys, checksumKeys);
     var buffers = CiphertextBuffers.ofHeap();
     writer = new StreamWriter(ciphers, blobs, materializer, ids, clock, memory, buffers);
     reader =
@@ -43,6 +50,14 @@ public final class StoredStreams {
 
   StreamCiphers ciphers() {
     return ciphers;
+  }
+
+  ChecksumKeys checksumKeys() {
+    return checksumKeys;
+  }
+
+  ObjectChecksums checksums() {
+    return checksums;
   }
 
   StreamWriter writer() {

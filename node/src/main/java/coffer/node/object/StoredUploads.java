@@ -3,12 +3,15 @@ package coffer.node.object;
 import coffer.kms.stage.StageFailure;
 import coffer.node.index.ObjectIndex;
 import coffer.node.index.record.Extent;
+import coffer.node.index.record.SealedChecksums;
+import coffer.node.index.record.StreamOwner;
 import coffer.node.index.record.UploadRecord;
 import coffer.policy.Principal;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
+import coffer.store.checksum.Checksum;
 import coffer.store.event.Origin;
 import coffer.store.object.Body;
 import coffer.store.object.ObjectInfo;
@@ -89,6 +92,7 @@ public final class StoredUploads implements Uploads {
             extent -> {
               var indexed =
                   body.otherChecksums()
+                      .thenApply(others -> asKept(bucket, extent, others, requester))
                       .thenCompose(
                           others ->
                               index.putPart(
@@ -96,8 +100,19 @@ public final class StoredUploads implements Uploads {
               return streams
                   .writer()
                   .committed(bucket, extent, indexed)
-                  .thenApply(nothing -> part(extent));
+                  .thenCompose(_ -> body.digests())
+                  .thenApply(digests -> part(extent.withChecksum(digests.checksum())));
             });
+  }
+
+  /** The further checksums of a part are sealed if its own is. */
+  private List<Checksum> asKept(
+      Bucket bucket, Extent part, List<Checksum> others, Requester requester) {
+    if (others.isEmpty() || !part.hasSealedChecksum()) {
+      return others;
+    }
+    var key = streams.checksumKeys().of(bucket, part, requester);
+    return others.stream().map(other -> SealedChecksums.seal(key, other)).toList();
   }
 
   private static Part part(Extent extent) {
@@ -110,10 +125,8 @@ public final class StoredUploads implements Uploads {
   }
 
   @Override
-  public CompletionStage<ObjectInfo> complete(Complete complete) {
-    // Without the number of parts, clients take the ETag for the MD5 of the content.
-    var opaqueEtag = streams.ids().next() + "-" + complete.parts().size();
-    return index.completeUpload(complete, opaqueEtag, streams.clock().instant());
+  public CompletionStage<ObjectInfo> complete(Complete complete, Requester requester) {
+    return new UploadCompletion(index, streams, complete, requester).run();
   }
 
   @Override
@@ -138,8 +151,32 @@ public final class StoredUploads implements Uploads {
 
   @Override
   public CompletionStage<List<Part>> parts(
-      Bucket bucket, Upload upload, int afterNumber, int limit) {
-    return index.parts(bucket, upload, afterNumber, limit);
+      Bucket bucket, Upload upload, int afterNumber, int limit, Requester requester) {
+    return index
+        .parts(bucket, upload, afterNumber, limit)
+        .thenCompose(
+            parts ->
+                upload.checksumAlgorithm().isPresent()
+                        && parts.stream().anyMatch(StoredUploads::isSealed)
+                    ? openedParts(bucket, upload, afterNumber, limit, requester)
+                    : CompletableFuture.completedFuture(parts));
+  }
+
+  private static boolean isSealed(Part part) {
+    return part.checksum().filter(Checksum::isSealed).isPresent();
+  }
+
+  private CompletionStage<List<Part>> openedParts(
+      Bucket bucket, Upload upload, int afterNumber, int limit, Requester requester) {
+    return new StreamListing(index, StreamOwner.upload(bucket, upload.key(), upload.uploadId()))
+        .after(afterNumber, limit + 1)
+        .thenApply(
+            page -> page.orElseThrow(() -> new StoreException(Failure.NO_SUCH_UPLOAD)).extents())
+        .thenCompose(
+            parts ->
+                ChecksumKeys.compute(
+                    parts.size(), () -> streams.checksumKeys().opened(bucket, parts, requester)))
+        .thenApply(opened -> opened.stream().map(StoredUploads::part).toList());
   }
 
   @Override

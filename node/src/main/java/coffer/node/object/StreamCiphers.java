@@ -1,5 +1,6 @@
 package coffer.node.object;
 
+import coffer.kms.envelope.ChecksumKey;
 import coffer.kms.envelope.CustomerKey;
 import coffer.kms.envelope.DataKey;
 import coffer.kms.envelope.DataKeys;
@@ -17,12 +18,15 @@ import coffer.kms.envelope.TamperedException;
 import coffer.kms.stage.Span;
 import coffer.kms.stage.Step;
 import coffer.node.index.record.Extent;
+import coffer.node.index.record.SealedChecksums;
 import coffer.node.index.record.StreamOrigin;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
+import coffer.store.checksum.Checksum;
 import coffer.store.object.Requester;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -35,17 +39,20 @@ import java.util.function.Supplier;
  */
 final class StreamCiphers {
   private final DataKeys keys;
+  private final ChecksumKeys checksumKeys;
 
-  StreamCiphers(DataKeys keys) {
+  StreamCiphers(DataKeys keys, ChecksumKeys checksumKeys) {
     this.keys = keys;
+    this.checksumKeys = checksumKeys;
   }
 
   /**
    * The encryptor of a new stream.
    *
    * @param wrappedKeys for later decryption, see {@link Extent#wrappedKey}
+   * @param checksumKey empty under SSE-S3
    */
-  record Fresh(StreamEncryptor encryptor, byte[] wrappedKeys) {}
+  record Fresh(StreamEncryptor encryptor, byte[] wrappedKeys, Optional<ChecksumKey> checksumKey) {}
 
   /**
    * Creates the cipher of a new stream.
@@ -61,9 +68,9 @@ final class StreamCiphers {
     var caller = requester.principal();
     return switch (under.purpose()) {
       case STORE, BUCKET_KEY, OBJECT_KEY ->
-          keys.issue(under, binding, caller).thenApply(issued -> once(issued, binding));
+          keys.issue(under, binding, caller).thenApply(issued -> once(under, issued, binding));
       case CUSTOMER_KEY ->
-          customerKey(requester).thenApply(key -> once(key.issue(under, binding), binding));
+          customerKey(requester).thenApply(key -> once(under, key.issue(under, binding), binding));
       case DUAL_LAYER_KEY ->
           keys.issue(under, binding, caller)
               .thenCombine(
@@ -73,16 +80,31 @@ final class StreamCiphers {
                         var outerKey = outer.key()) {
                       return new Fresh(
                           new DualLayerEncryptor(innerKey, outerKey, binding),
-                          joined(inner.wrapped(), outer.wrapped()));
+                          joined(inner.wrapped(), outer.wrapped()),
+                          checksumKey(under, innerKey, outerKey));
                     }
                   });
     };
   }
 
-  private static Fresh once(IssuedDataKey issued, KeyBinding binding) {
+  /** The form in which a new stream keeps its checksum. The level may rise during a long write. */
+  Checksum kept(Checksum checksum, SealedKey under, Fresh fresh) {
+    return checksumKeys.seals(under)
+        ? SealedChecksums.seal(fresh.checksumKey().orElseThrow(), checksum)
+        : checksum;
+  }
+
+  private static Fresh once(SealedKey under, IssuedDataKey issued, KeyBinding binding) {
     try (var key = issued.key()) {
-      return new Fresh(new SegmentEncryptor(key, binding), issued.wrapped());
+      return new Fresh(
+          new SegmentEncryptor(key, binding), issued.wrapped(), checksumKey(under, key));
     }
+  }
+
+  private static Optional<ChecksumKey> checksumKey(SealedKey under, DataKey... layers) {
+    return under.purpose() == SealedKey.Purpose.STORE
+        ? Optional.empty()
+        : Optional.of(ChecksumKey.of(layers));
   }
 
   /** The customer's key; its presence and correctness were checked before. */

@@ -57,7 +57,7 @@ final class StreamWriter {
 
   /**
    * Stores the body. The stage completes when the ciphertext is durable and the body's digests were
-   * verified; after a failure, nothing stays stored.
+   * verified; after a failure, nothing stays stored. The checksum of the result may be sealed.
    *
    * @param under the sealed key that wraps the stream's data key
    */
@@ -86,7 +86,7 @@ final class StreamWriter {
                               encryptor.encodedHeader(),
                               proved.written.location(),
                               etag(rule, proved.digests),
-                              proved.digests.checksum(),
+                              proved.digests.checksum().map(sum -> ciphers.kept(sum, under, fresh)),
                               clock.instant()));
             });
   }

@@ -23,7 +23,7 @@ import java.util.Optional;
 record Candidate(SiteBucket bucket, Version there) {
   /** Empty if it differs from the version. Fails with status 403 if the site's key may not read. */
   Optional<Replica> asReplicaOf(SourceVersion version) {
-    var info = version.info();
+    var info = version.withChecksums();
     var headers =
         bucket
             .link()

@@ -56,6 +56,13 @@ record SourceVersion(
     }
   }
 
+  /** The metadata with open checksums. Call it only after {@link #requireKey}. */
+  ObjectInfo withChecksums() {
+    return info().hasSealedChecksums()
+        ? Waits.of(handle.withChecksums(0, info().size(), Requester.of(reader.get())))
+        : info();
+  }
+
   Plaintext read(long from, long length) {
     return Waits.of(handle.read(from, length, Requester.of(reader.get())));
   }

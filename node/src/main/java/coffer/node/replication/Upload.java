@@ -34,7 +34,7 @@ final class Upload {
     var upload = begun.orElseGet(() -> new VersionUpload(link::client, path, new Counted(arrived)));
     begun = Optional.of(upload);
     arrived.set(0);
-    var info = version.info();
+    var info = version.withChecksums();
     var checksum = info.checksum().filter(_ -> check != Check.MD5);
     boolean withMd5 =
         check != Check.CHECKSUM

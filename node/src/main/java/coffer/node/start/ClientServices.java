@@ -50,6 +50,7 @@ import coffer.node.object.lifecycle.GarbageCheck;
 import coffer.node.object.lifecycle.Housekeeping;
 import coffer.node.object.lifecycle.Recoding;
 import coffer.node.peer.Member;
+import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.placement.BucketHome;
 import coffer.node.peer.tls.OperatorCertificate;
 import coffer.node.rekey.NodeSteps;
@@ -239,7 +240,8 @@ final class ClientServices {
             blobs,
             Materializer.matFromSystem(system),
             base.time().dates(),
-            health.suspects());
+            health.suspects(),
+            () -> index.level().reached(FeatureLevel.SECRECY));
     var buckets =
         new ShardedBuckets(base.buckets(), index.index(), settings.zone(), this::severalZones);
     var objects =

@@ -27,7 +27,15 @@ public final class MemoryIndex {
    */
   public static ObjectIndex of(
       InstantSource clock, BooleanSupplier leads, Function<IndexCall, CompletionStage<?>> before) {
-    var view = new MapView();
+    return of(new MapView(), clock, leads, before);
+  }
+
+  /** The same on given rows. */
+  public static ObjectIndex of(
+      MapView view,
+      InstantSource clock,
+      BooleanSupplier leads,
+      Function<IndexCall, CompletionStage<?>> before) {
     var index =
         new ReplicatedIndex(
             (group, call, deadline) ->

@@ -1,5 +1,6 @@
 package coffer.node.object;
 
+import coffer.kms.envelope.ChecksumKey;
 import coffer.kms.envelope.DataKey;
 import coffer.kms.envelope.DataKeys;
 import coffer.kms.envelope.KeyBinding;
@@ -7,6 +8,7 @@ import coffer.kms.envelope.SealedKey;
 import coffer.policy.Principal;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -47,5 +49,22 @@ final class MemoryKeys implements DataKeys {
   public CompletionStage<DataKey> open(
       SealedKey under, byte[] wrapped, KeyBinding binding, Principal caller) {
     return CompletableFuture.completedFuture(DataKey.copyOf(wrapped));
+  }
+
+  @Override
+  public List<ChecksumKey> checksumKeys(
+      SealedKey under, List<ChecksumKey.Source> sources, Principal caller) {
+    return sources.stream().map(MemoryKeys::checksumKey).toList();
+  }
+
+  private static ChecksumKey checksumKey(ChecksumKey.Source source) {
+    var layers = new DataKey[source.wrapped().length / DataKey.BYTES];
+    Arrays.setAll(
+        layers,
+        at ->
+            DataKey.copyOf(
+                Arrays.copyOfRange(
+                    source.wrapped(), at * DataKey.BYTES, (at + 1) * DataKey.BYTES)));
+    return ChecksumKey.of(layers);
   }
 }

@@ -72,7 +72,8 @@ final class ReencryptorTest {
           blobs,
           Materializer.matFromSystem(SYSTEM),
           Clock.systemUTC(),
-          SuspectChunks.NONE);
+          SuspectChunks.NONE,
+          () -> true);
   private final StoredObjects objects = new StoredObjects(index, streams);
   private final StoredUploads uploads = new StoredUploads(index, streams);
   private final Reencryptor reencryptor = new Reencryptor(index, streams);
@@ -225,7 +226,8 @@ final class ReencryptorTest {
                 Optional.empty(),
                 OptionalLong.empty(),
                 WriteCondition.NONE,
-                false)));
+                false),
+            REQUESTER));
     assertEquals("part", content());
     assertEquals(OLD.withKey("new"), stored().info().encryption());
     assertFalse(reencryptor.dependsOn(OBJECT, IS_OLD));

@@ -70,7 +70,7 @@ final class SlowTransfersTest {
 
   private final MemoryBlobStore blobs = new MemoryBlobStore();
   private final MemoryKeys keys = new MemoryKeys();
-  private final StreamCiphers ciphers = new StreamCiphers(keys);
+  private final StreamCiphers ciphers = new StreamCiphers(keys, new ChecksumKeys(keys, () -> true));
   private final StreamBufferBudget memory = new StreamBufferBudget(BUDGET, Duration.ofSeconds(30));
   private final CiphertextBuffers buffers = new CiphertextBuffers(BUDGET);
   private final StreamReader reader =

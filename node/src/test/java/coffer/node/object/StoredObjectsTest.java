@@ -82,7 +82,8 @@ final class StoredObjectsTest {
           blobs,
           org.apache.pekko.stream.Materializer.matFromSystem(SYSTEM),
           Clock.systemUTC(),
-          SuspectChunks.NONE);
+          SuspectChunks.NONE,
+          () -> true);
   private final StoredObjects objects = new StoredObjects(index, streams);
   private final StoredUploads uploads = new StoredUploads(index, streams);
 
@@ -372,7 +373,7 @@ final class StoredObjectsTest {
             OptionalLong.empty(),
             WriteCondition.NONE,
             false);
-    assertEquals(whole.size(), get(uploads.complete(complete)).size());
+    assertEquals(whole.size(), get(uploads.complete(complete, REQUESTER)).size());
     assertArrayEquals(whole.toByteArray(), read("key", 0, whole.size()));
     assertEquals(1, keys.seals.size());
     assertEquals(Map.of("aws:s3:arn", "arn:aws:s3:::bucket/key"), keys.seals.getFirst().context());

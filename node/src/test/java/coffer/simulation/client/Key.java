@@ -145,7 +145,8 @@ record Key(Bucket bucket, String name, Optional<String> versionId) {
                 Optional.empty(),
                 OptionalLong.empty(),
                 WriteCondition.NONE,
-                true)));
+                true),
+            ROOT));
   }
 
   Objects.Deletion delete(SimulatedProcess node) {

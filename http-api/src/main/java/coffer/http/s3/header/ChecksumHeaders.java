@@ -29,7 +29,7 @@ public final class ChecksumHeaders {
     var headers = new LinkedHashMap<String, String>();
     checksum.ifPresent(
         value -> {
-          headers.put(value.algorithm().header(), value.value());
+          headers.put(value.algorithm().header(), value.shown());
           headers.put(TYPE, value.type().name());
         });
     return headers;
@@ -37,7 +37,7 @@ public final class ChecksumHeaders {
 
   /** Writes the checksum of a part, for example {@code <ChecksumCRC32>...</ChecksumCRC32>}. */
   public static void write(XmlWriter xml, Optional<Checksum> checksum) {
-    checksum.ifPresent(value -> xml.text("Checksum" + value.algorithm().name(), value.value()));
+    checksum.ifPresent(value -> xml.text("Checksum" + value.algorithm().name(), value.shown()));
   }
 
   /** Writes the checksum of an object and its type. */

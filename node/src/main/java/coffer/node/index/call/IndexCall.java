@@ -2,11 +2,13 @@ package coffer.node.index.call;
 
 import coffer.kms.ring.KeyRing;
 import coffer.node.index.log.VoterTerm;
+import coffer.node.index.record.CompletionKeys;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.Judged;
 import coffer.node.index.record.NewKeys;
 import coffer.node.index.record.NewStreams;
 import coffer.node.index.record.ObjectRecord;
+import coffer.node.index.record.StreamKey;
 import coffer.node.index.record.StreamOwner;
 import coffer.node.index.record.UploadRecord;
 import coffer.node.peer.Member;
@@ -64,7 +66,7 @@ public sealed interface IndexCall {
         case FindBucket find -> true;
         case Find find -> true;
         case FindUpload find -> true;
-        case ListStreams list -> true;
+        case ListStreams list -> list.withoutData().isEmpty();
         case Barrier barrier -> true;
         case CheckRoom check -> true;
         case CountUse count -> count.bucket().isPresent();
@@ -154,8 +156,16 @@ public sealed interface IndexCall {
   /** Commits streams that were encrypted anew. Releases before 0.5.0 refuse it. */
   record ReplaceStreams(StreamOwner owner, NewStreams streams) implements Write {}
 
-  /** Reads a page of streams. Releases before 0.5.0 refuse it. */
-  record ListStreams(StreamOwner owner, int afterNumber) implements Read {}
+  /**
+   * Reads a page of streams. Releases before 0.5.0 refuse it.
+   *
+   * @param withoutData how many streams to return, with empty inline data; from release 0.6.0 on
+   */
+  record ListStreams(StreamOwner owner, int afterNumber, Optional<Integer> withoutData)
+      implements Read {}
+
+  /** Seals the checksums of stored streams. Releases before 0.6.0 refuse it. */
+  record SealChecksums(StreamOwner owner, List<StreamKey> streams) implements Write {}
 
   /** Adds a delete marker of another store. Earlier versions refuse it. */
   record ImportMarker(Bucket bucket, String key, Provenance marker, Optional<String> deletionDenial)
@@ -183,7 +193,11 @@ public sealed interface IndexCall {
       Optional<List<Checksum>> otherChecksums)
       implements Write {}
 
-  record CompleteUpload(Uploads.Complete complete, String opaqueEtag, Instant now)
+  /**
+   * @param keys absent if no part has sealed checksums, or the caller lacks their key
+   */
+  record CompleteUpload(
+      Uploads.Complete complete, String opaqueEtag, Instant now, Optional<CompletionKeys> keys)
       implements Write {}
 
   record AbortUpload(Bucket bucket, String key, String uploadId) implements Write {}

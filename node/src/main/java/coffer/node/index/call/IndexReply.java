@@ -3,6 +3,7 @@ package coffer.node.index.call;
 import coffer.kms.ring.KeyRing;
 import coffer.node.index.record.Garbage;
 import coffer.node.index.record.ObjectRecord;
+import coffer.node.index.record.SealedCompletion;
 import coffer.node.index.record.StreamPage;
 import coffer.node.index.record.UploadRecord;
 import coffer.store.Failure;
@@ -51,7 +52,14 @@ public sealed interface IndexReply {
 
   record VersionPage(Objects.VersionListing listing) implements IndexReply {}
 
-  record Info(ObjectInfo info) implements IndexReply {}
+  /**
+   * @param sealed as in {@link coffer.node.index.record.Completion}
+   */
+  record Info(ObjectInfo info, Optional<SealedCompletion> sealed) implements IndexReply {
+    public Info(ObjectInfo info) {
+      this(info, Optional.empty());
+    }
+  }
 
   record Found(Optional<ObjectRecord> object) implements IndexReply {}
 

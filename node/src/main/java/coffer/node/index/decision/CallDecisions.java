@@ -86,9 +86,11 @@ public final class CallDecisions {
           done(
               UploadDecisions.putPart(
                   view, bucket, key, uploadId, part, others.orElse(List.of()), now));
-      case IndexCall.CompleteUpload(var complete, var opaqueEtag, var modified) ->
-          CompleteDecision.complete(view, complete, opaqueEtag, modified, now)
-              .map(CallDecisions::info);
+      case IndexCall.CompleteUpload(var complete, var opaqueEtag, var modified, var keys) ->
+          CompleteDecision.complete(view, complete, keys, opaqueEtag, modified, now)
+              .map(made -> new IndexReply.Info(made.info(), made.sealed()));
+      case IndexCall.SealChecksums(var owner, var streams) ->
+          done(StreamDecisions.seal(view, owner, streams));
       case IndexCall.AbortUpload(var bucket, var key, var uploadId) ->
           done(UploadDecisions.abort(view, bucket, key, uploadId, now));
       case IndexCall.ReplaceBlob(var extent, var before, var after) ->
@@ -145,8 +147,8 @@ public final class CallDecisions {
           new IndexReply.OneUpload(UploadDecisions.find(view, bucket, key, uploadId));
       case IndexCall.ListParts(var bucket, var upload, var afterNumber, var limit) ->
           new IndexReply.Parts(UploadDecisions.parts(view, bucket, upload, afterNumber, limit));
-      case IndexCall.ListStreams(var owner, var afterNumber) ->
-          new IndexReply.Streams(StreamDecisions.page(view, owner, afterNumber));
+      case IndexCall.ListStreams(var owner, var afterNumber, var withoutData) ->
+          new IndexReply.Streams(StreamDecisions.page(view, owner, afterNumber, withoutData));
       case IndexCall.ListUploads(var query) ->
           new IndexReply.UploadListing(Listings.uploads(view, query));
       case IndexCall.OldestGarbage(var limit, var from) ->

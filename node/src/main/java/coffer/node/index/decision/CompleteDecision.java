@@ -1,8 +1,12 @@
 package coffer.node.index.decision;
 
+import coffer.kms.envelope.ChecksumKey;
+import coffer.node.index.record.Completion;
+import coffer.node.index.record.CompletionKeys;
 import coffer.node.index.record.Conditions;
 import coffer.node.index.record.Extent;
-import coffer.node.index.record.ObjectRecord;
+import coffer.node.index.record.SealedChecksums;
+import coffer.node.index.record.SealedCompletion;
 import coffer.node.index.record.UploadRecord;
 import coffer.node.index.row.ExtentCodec;
 import coffer.node.index.row.IndexView;
@@ -13,7 +17,6 @@ import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.checksum.Checksum;
 import coffer.store.checksum.ChecksumAlgorithm;
-import coffer.store.checksum.ChecksumMath;
 import coffer.store.checksum.Hashes;
 import coffer.store.object.CompletionDigest;
 import coffer.store.object.ObjectInfo;
@@ -47,8 +50,13 @@ final class CompleteDecision {
 
   private CompleteDecision() {}
 
-  static Decision<ObjectRecord> complete(
-      IndexView view, Complete complete, String opaqueEtag, Instant modified, Instant now) {
+  static Decision<Completion> complete(
+      IndexView view,
+      Complete complete,
+      Optional<CompletionKeys> keys,
+      String opaqueEtag,
+      Instant modified,
+      Instant now) {
     var bucket = complete.bucket();
     var key = complete.upload().key();
     var uploadId = complete.upload().uploadId();
@@ -59,7 +67,9 @@ final class CompleteDecision {
     var upload = found.get();
     checkOrder(complete);
     var group = RowKeys.uploadGroup(key, uploadId);
-    var listed = listedParts(view, complete, upload);
+    var listed = listedParts(view, complete, upload, keys);
+    boolean sealed = listed.stream().anyMatch(StoredPart::sealed);
+    var sealing = keys.filter(given -> sealed && given.under().sameAs(upload.sealedKey()));
     var parts = listed.stream().map(StoredPart::extent).toList();
     var checksums = listed.stream().map(StoredPart::checksums).toList();
     var algorithm = upload.upload().checksumAlgorithm();
@@ -68,12 +78,18 @@ final class CompleteDecision {
     Conditions.checkWrite(complete.condition(), target.map(ObjectRow::info));
     UploadConflicts.check(complete.condition(), upload.upload(), target);
     var info = info(upload.upload(), parts, opaqueEtag, modified);
+    var digest = CompletionDigest.of(complete);
+    if (sealed
+        && !digest.checksums().isEmpty()
+        && (sealing.isEmpty() || parts.stream().anyMatch(Extent::hasSealedChecksum))) {
+      throw lacksKeys();
+    }
     complete
         .checksum()
         .ifPresent(given -> WholeChecksum.require(given, algorithm, info.checksum(), checksums));
     var row =
         new ObjectRow(
-            info,
+            sealed ? info.withChecksum(info.checksum().map(SealedChecksums::withoutValue)) : info,
             group,
             parts.size(),
             parts.getLast().partNumber(),
@@ -85,35 +101,79 @@ final class CompleteDecision {
         ObjectDecisions.place(view, changes, bucket, target, row, complete.condition(), now);
     dropUnlisted(changes, view, complete, group, now);
     OtherChecksums.drop(view, changes, bucket.id(), group);
-    var digest = CompletionDigest.of(complete);
+    var remembered =
+        sealing
+            .map(
+                given ->
+                    placed
+                        .info()
+                        .withChecksum(
+                            info.checksum().map(whole -> SealedChecksums.seal(given.own(), whole))))
+            .map(placed::withInfo)
+            .orElse(placed);
+    var ofRequest =
+        sealing
+            .filter(_ -> !digest.checksums().isEmpty())
+            .map(
+                given ->
+                    SealedChecksums.seal(given.own(), SealedCompletion.NAME, digest.checksums()))
+            .orElse(digest.checksums());
     changes.delete(RowKeys.upload(bucket.id(), key, uploadId));
     GarbageDecisions.putUntil(
         changes,
         now.plus(GarbageDecisions.REMEMBERED),
         RowKeys.completed(bucket.id(), key, uploadId),
         GarbageDecisions.expiring(now.plus(GarbageDecisions.REMEMBERED))
-            .bytes(placed.encode())
+            .bytes(remembered.encode())
             .string(digest.parts())
-            .string(digest.checksums())
+            .string(ofRequest)
             .toBytes());
-    return new Decision<>(changes, placed.record(parts));
+    return new Decision<>(changes, result(remembered, ofRequest));
   }
 
-  private static ObjectRecord repeated(IndexView view, Complete complete) {
+  private static Completion result(ObjectRow remembered, String ofRequest) {
+    var info = remembered.info();
+    boolean sealed = info.hasSealedChecksums() || ofRequest.startsWith(Checksum.SEALED);
+    return new Completion(
+        info,
+        remembered
+            .sealedKey()
+            .filter(_ -> sealed)
+            .map(under -> new SealedCompletion(under, ofRequest)));
+  }
+
+  /** The parts were sealed or encrypted anew after the caller had read them. */
+  private static StoreException lacksKeys() {
+    return new StoreException(
+        Failure.UNAVAILABLE, "The keys of the upload have just changed. Try again.");
+  }
+
+  private static Completion repeated(IndexView view, Complete complete) {
     var key = complete.upload().key();
     var row =
         view.get(RowKeys.completed(complete.bucket().id(), key, complete.upload().uploadId()))
             .orElseThrow(() -> new StoreException(Failure.NO_SUCH_UPLOAD));
     var reader = GarbageDecisions.readExpiring(row);
     var made = ObjectRow.decode(key, reader.bytes());
-    boolean same =
+    var digest =
         reader.hasMore()
-            ? new CompletionDigest(reader.string(), reader.string()).isRepeatedBy(complete)
-            : listsExtents(view, complete, made);
+            ? Optional.of(new CompletionDigest(reader.string(), reader.string()))
+            : Optional.<CompletionDigest>empty();
+    boolean same =
+        digest
+            .map(first -> mayRepeat(complete, first))
+            .orElseGet(() -> listsExtents(view, complete, made));
     if (!same || complete.size().orElse(made.info().size()) != made.info().size()) {
       throw CompletionDigest.notRepeated();
     }
-    return new ObjectRecord(made.info(), List.of());
+    return result(made, digest.map(CompletionDigest::checksums).orElse(""));
+  }
+
+  /** Sealed checksums are compared by the caller, see {@link SealedCompletion}. */
+  private static boolean mayRepeat(Complete complete, CompletionDigest first) {
+    return first.checksums().startsWith(Checksum.SEALED)
+        ? first.parts().equals(CompletionDigest.of(complete).parts())
+        : first.isRepeatedBy(complete);
   }
 
   /**
@@ -157,10 +217,25 @@ final class CompleteDecision {
     }
   }
 
-  private record StoredPart(Extent extent, PartChecksums checksums) {}
+  /**
+   * A part, whose checksums are open if the call has their key.
+   *
+   * @param sealed whether they are stored sealed
+   */
+  private record StoredPart(Extent extent, PartChecksums checksums, boolean sealed) {
+    StoredPart opened(ChecksumKey key) {
+      var own = extent.checksum().flatMap(sum -> SealedChecksums.open(key, sum));
+      var others =
+          checksums.others().stream().flatMap(sum -> SealedChecksums.open(key, sum).stream());
+      return new StoredPart(
+          extent.withChecksum(own),
+          new PartChecksums(checksums.size(), own, others.toList()),
+          sealed);
+    }
+  }
 
   private static List<StoredPart> listedParts(
-      IndexView view, Complete complete, UploadRecord upload) {
+      IndexView view, Complete complete, UploadRecord upload, Optional<CompletionKeys> keys) {
     var bucketId = complete.bucket().id();
     var uploadId = upload.upload().uploadId();
     var group = RowKeys.uploadGroup(upload.upload().key(), uploadId);
@@ -175,10 +250,18 @@ final class CompleteDecision {
           algorithm.isPresent()
               ? ownChecksum(part)
               : OtherChecksums.of(view, bucketId, group, part);
-      if (!matches(listed, part, known, algorithm)) {
+      var stored = new StoredPart(part, known, part.hasSealedChecksum());
+      var opened =
+          keys.map(given -> given.parts().get(part.streamId())).map(stored::opened).orElse(stored);
+      if (opened.extent().hasSealedChecksum()
+          && listed.checksum().isPresent()
+          && listed.bareEtag().equals(part.etag())) {
+        throw lacksKeys();
+      }
+      if (!matches(listed, part, opened.checksums(), algorithm)) {
         throw invalidPart(listed, uploadId);
       }
-      parts.add(new StoredPart(part, known));
+      parts.add(opened);
     }
     return parts;
   }
@@ -256,10 +339,9 @@ final class CompleteDecision {
         upload.checksumAlgorithm().isEmpty()
             ? Checksum.Type.FULL_OBJECT
             : upload.checksumType().orElseGet(() -> usualType(algorithm));
-    return switch (type) {
-      case COMPOSITE -> ObjectDecisions.composite(algorithm, parts);
-      case FULL_OBJECT -> algorithm.isCombinable() ? combined(algorithm, parts) : Optional.empty();
-    };
+    return type == Checksum.Type.COMPOSITE || algorithm.isCombinable()
+        ? SealedChecksums.ofAll(algorithm, type, parts)
+        : Optional.empty();
   }
 
   /**
@@ -279,23 +361,6 @@ final class CompleteDecision {
     return algorithm == ChecksumAlgorithm.CRC64NVME
         ? Checksum.Type.FULL_OBJECT
         : Checksum.Type.COMPOSITE;
-  }
-
-  private static Optional<Checksum> combined(ChecksumAlgorithm algorithm, List<Extent> parts) {
-    var whole = Optional.<String>empty();
-    for (var part : parts) {
-      var checksum = part.checksum().filter(each -> each.algorithm() == algorithm);
-      if (checksum.isEmpty()) {
-        return Optional.empty();
-      }
-      var value = checksum.get().value();
-      whole =
-          Optional.of(
-              whole.isEmpty()
-                  ? value
-                  : ChecksumMath.combine(algorithm, whole.get(), value, part.plainLength()));
-    }
-    return whole.map(value -> new Checksum(algorithm, Checksum.Type.FULL_OBJECT, value));
   }
 
   private static String md5OfMd5s(List<Extent> parts) {

@@ -4,6 +4,7 @@ import coffer.node.index.record.Appends;
 import coffer.node.index.record.Conditions;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.ObjectRecord;
+import coffer.node.index.record.SealedChecksums;
 import coffer.node.index.row.CorruptRowException;
 import coffer.node.index.row.ExtentCodec;
 import coffer.node.index.row.IndexView;
@@ -15,7 +16,6 @@ import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.checksum.Checksum;
-import coffer.store.checksum.ChecksumAlgorithm;
 import coffer.store.checksum.ChecksumMath;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.Provenance;
@@ -243,31 +243,15 @@ final class ObjectDecisions {
     }
     if (before.type() == Checksum.Type.FULL_OBJECT && before.algorithm().isCombinable()) {
       return Optional.of(
-          new Checksum(
-              before.algorithm(),
-              Checksum.Type.FULL_OBJECT,
-              ChecksumMath.combine(
-                  before.algorithm(), before.value(), more.value(), added.plainLength())));
+          before.withValue(
+              before.isSealed() || more.isSealed()
+                  ? Checksum.SEALED
+                  : ChecksumMath.combine(
+                      before.algorithm(), before.value(), more.value(), added.plainLength())));
     }
     var all = new ArrayList<>(extents(view, bucket, row));
     all.add(added);
-    return composite(before.algorithm(), all);
-  }
-
-  /** The composite checksum; empty unless every extent has a checksum of the algorithm. */
-  static Optional<Checksum> composite(ChecksumAlgorithm algorithm, List<Extent> extents) {
-    var values = new ArrayList<String>(extents.size());
-    for (var extent : extents) {
-      extent
-          .checksum()
-          .filter(checksum -> checksum.algorithm() == algorithm)
-          .ifPresent(checksum -> values.add(checksum.value()));
-    }
-    return values.size() == extents.size()
-        ? Optional.of(
-            new Checksum(
-                algorithm, Checksum.Type.COMPOSITE, ChecksumMath.composite(algorithm, values)))
-        : Optional.empty();
+    return SealedChecksums.ofAll(before.algorithm(), Checksum.Type.COMPOSITE, all);
   }
 
   static Decision<Boolean> delete(

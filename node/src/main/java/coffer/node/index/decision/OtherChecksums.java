@@ -11,6 +11,8 @@ import coffer.store.checksum.ChecksumAlgorithm;
 import coffer.store.object.PartChecksums;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The rows with the further checksums of the parts of an upload in progress. An extent has room for
@@ -34,11 +36,25 @@ final class OtherChecksums {
     changes.put(key(bucketId, group, part), row.toBytes());
   }
 
-  /** Keeps the checksums of a part that gets another stream with the same plaintext. */
+  /** Keeps the checksums of a part in another form, or for another stream of the same plaintext. */
   static void move(
-      IndexView view, RowChanges changes, String bucketId, String group, Extent from, Extent to) {
-    view.get(key(bucketId, group, from))
-        .ifPresent(row -> put(changes, bucketId, group, to, decode(row, from)));
+      IndexView view,
+      RowChanges changes,
+      String bucketId,
+      String group,
+      Extent from,
+      Extent to,
+      Function<Checksum, Optional<Checksum>> change) {
+    if (view.get(key(bucketId, group, from)).isPresent()) {
+      var others = of(view, bucketId, group, from).others();
+      changes.delete(key(bucketId, group, from));
+      put(
+          changes,
+          bucketId,
+          group,
+          to,
+          others.stream().map(change).flatMap(Optional::stream).toList());
+    }
   }
 
   /** All checksums of a part. */

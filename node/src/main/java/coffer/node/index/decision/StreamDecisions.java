@@ -3,12 +3,15 @@ package coffer.node.index.decision;
 import coffer.kms.envelope.SealedKey;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.NewStreams;
+import coffer.node.index.record.SealedChecksums;
+import coffer.node.index.record.StreamKey;
 import coffer.node.index.record.StreamOwner;
 import coffer.node.index.record.StreamPage;
 import coffer.node.index.record.UploadRecord;
 import coffer.node.index.row.CorruptRowException;
 import coffer.node.index.row.ExtentCodec;
 import coffer.node.index.row.IndexView;
+import coffer.node.index.row.ObjectRow;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.UploadCodec;
@@ -16,14 +19,17 @@ import coffer.node.index.row.VersionRow;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
+import coffer.store.checksum.Checksum;
 import coffer.store.encryption.ObjectEncryption;
 import coffer.store.encryption.PartKeys;
 import coffer.store.object.Uploads;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Function;
 
 /**
  * The decisions of re-encryption in place. Pure functions.
@@ -71,11 +77,18 @@ final class StreamDecisions {
   private StreamDecisions() {}
 
   /** Returns the streams after a part number, or nothing if their owner does not exist. */
-  static Optional<StreamPage> page(IndexView view, StreamOwner owner, int afterNumber) {
-    return find(view, owner).map(row -> page(view, owner.bucket(), row, afterNumber));
+  static Optional<StreamPage> page(
+      IndexView view, StreamOwner owner, int afterNumber, Optional<Integer> withoutData) {
+    return find(view, owner).map(row -> page(view, owner.bucket(), row, afterNumber, withoutData));
   }
 
-  private static StreamPage page(IndexView view, Bucket bucket, OwnerRow row, int afterNumber) {
+  private static StreamPage page(
+      IndexView view, Bucket bucket, OwnerRow row, int afterNumber, Optional<Integer> withoutData) {
+    int streamsMax =
+        withoutData
+            .map(limit -> Math.clamp(limit, 1, StreamPage.WITHOUT_DATA_MAX))
+            .orElse(PAGE_STREAMS_MAX);
+    long bytesMax = withoutData.isPresent() ? Long.MAX_VALUE : PAGE_BYTES;
     var extents = new ArrayList<Extent>();
     boolean last = true;
     if (afterNumber == 0 && row.onlyPart().isPresent()) {
@@ -88,13 +101,16 @@ final class StreamDecisions {
       try (var cursor = view.cursor()) {
         cursor.seek(RowKeys.extent(bucket.id(), row.group(), afterNumber + 1));
         long bytes = 0;
-        while (cursor.on(prefix) && extents.size() < PAGE_STREAMS_MAX && bytes < PAGE_BYTES) {
+        while (cursor.on(prefix) && extents.size() < streamsMax && bytes < bytesMax) {
           extents.add(row.decode(cursor.value()));
           bytes += extents.getLast().plainLength();
           cursor.next();
         }
         last = !cursor.on(prefix);
       }
+    }
+    if (withoutData.isPresent()) {
+      extents.replaceAll(Extent::withoutInlineData);
     }
     boolean moving = !PartKeys.of(row.headers()).isEmpty();
     return new StreamPage(row.group(), row.encryption(), row.sealedKey(), moving, extents, last);
@@ -124,7 +140,8 @@ final class StreamDecisions {
     }
     boolean finished = streams.last() && mayFinish(view, bucket, before, streams);
     var after = finished ? before.finished(streams) : before.unfinished(streams);
-    var changes = store(view, owner, after);
+    boolean seals = streams.replacements().stream().anyMatch(each -> each.seals().isPresent());
+    var changes = store(view, owner, after, seals);
     for (var replacement : streams.replacements()) {
       var extent = replacement.extent();
       var key = RowKeys.extent(bucket.id(), before.group(), extent.partNumber());
@@ -143,12 +160,67 @@ final class StreamDecisions {
         continue;
       }
       GarbageDecisions.drop(changes, key, stored, now);
-      changes.put(key, ExtentCodec.encode(extent, Optional.of(after.sealedKey())));
-      if (owner.uploadId().isPresent()) {
-        OtherChecksums.move(view, changes, bucket.id(), before.group(), old, extent);
-      }
+      var kept =
+          replacement.seals().isPresent() && owner.uploadId().isEmpty()
+              ? extent.withoutEtag()
+              : extent;
+      put(view, changes, owner, after, old, kept, checksum -> resealed(checksum, replacement));
     }
     return new Decision<>(changes, finished);
+  }
+
+  private static Optional<Checksum> resealed(Checksum old, NewStreams.Replacement replacement) {
+    var open =
+        old.isSealed()
+            ? SealedChecksums.open(replacement.opens().orElseThrow(StreamDecisions::conflict), old)
+            : Optional.of(old);
+    return open.map(
+        value -> replacement.seals().map(key -> SealedChecksums.seal(key, value)).orElse(value));
+  }
+
+  /**
+   * Seals the checksums of streams, or drops their values. Fails with ConditionalRequestConflict if
+   * the owner or one of the streams has been deleted or replaced.
+   */
+  static Decision<Void> seal(IndexView view, StreamOwner owner, List<StreamKey> streams) {
+    var row = find(view, owner).orElseThrow(StreamDecisions::conflict);
+    var changes = store(view, owner, row, /* sealed= */ true);
+    for (var stream : streams) {
+      var old =
+          view.get(RowKeys.extent(owner.bucket().id(), row.group(), stream.partNumber()))
+              .map(row::decode)
+              .filter(extent -> extent.streamId().equals(stream.streamId()))
+              .orElseThrow(StreamDecisions::conflict);
+      var kept = owner.uploadId().isEmpty() ? old.withoutEtag() : old;
+      put(view, changes, owner, row, old, kept, checksum -> Optional.of(sealed(checksum, stream)));
+    }
+    return BucketDecisions.done(changes);
+  }
+
+  private static Checksum sealed(Checksum checksum, StreamKey stream) {
+    return stream
+        .key()
+        .map(key -> SealedChecksums.seal(key, checksum))
+        .orElseGet(() -> checksum.isSealed() ? checksum : SealedChecksums.withoutValue(checksum));
+  }
+
+  /** Stores an extent in place of another, with all checksums of that one in a new form. */
+  private static void put(
+      IndexView view,
+      RowChanges changes,
+      StreamOwner owner,
+      OwnerRow row,
+      Extent old,
+      Extent extent,
+      Function<Checksum, Optional<Checksum>> change) {
+    var bucketId = owner.bucket().id();
+    changes.put(
+        RowKeys.extent(bucketId, row.group(), extent.partNumber()),
+        ExtentCodec.encode(
+            extent.withChecksum(old.checksum().flatMap(change)), Optional.of(row.sealedKey())));
+    if (owner.uploadId().isPresent()) {
+      OtherChecksums.move(view, changes, bucketId, row.group(), old, extent, change);
+    }
   }
 
   private static boolean isStored(IndexView view, Bucket bucket, OwnerRow row, NewStreams streams) {
@@ -216,14 +288,20 @@ final class StreamDecisions {
     return UploadDecisions.find(view, owner.bucket(), owner.key(), owner.uploadId().orElseThrow());
   }
 
-  private static RowChanges store(IndexView view, StreamOwner owner, OwnerRow row) {
+  /**
+   * @param sealed whether a stream gets sealed checksums, so that an object's own value must go
+   */
+  private static RowChanges store(IndexView view, StreamOwner owner, OwnerRow row, boolean sealed) {
     if (owner.uploadId().isEmpty()) {
       return VersionDecisions.change(
               view,
               owner.bucket(),
               owner.key(),
               owner.versionId(),
-              object -> object.withHeaders(row.headers()).under(row.encryption(), row.sealedKey()))
+              object ->
+                  (sealed ? withoutChecksumValue(object) : object)
+                      .withHeaders(row.headers())
+                      .under(row.encryption(), row.sealedKey()))
           .changes();
     }
     var old = upload(view, owner).orElseThrow().upload();
@@ -242,6 +320,11 @@ final class StreamDecisions {
         .put(
             RowKeys.upload(owner.bucket().id(), old.key(), old.uploadId()),
             UploadCodec.encode(new UploadRecord(changed, row.sealedKey())));
+  }
+
+  private static ObjectRow withoutChecksumValue(ObjectRow object) {
+    var info = object.info();
+    return object.withInfo(info.withChecksum(info.checksum().map(SealedChecksums::withoutValue)));
   }
 
   private static StoreException conflict() {

@@ -166,7 +166,7 @@ record Change(
     Optional<String> versionId() {
       return switch (decision.result()) {
         case IndexReply.Stored(var versionId) -> versionId;
-        case IndexReply.Info(var info) -> info.versionId();
+        case IndexReply.Info(var info, _) -> info.versionId();
         case IndexReply.Found(var object) -> object.flatMap(found -> found.info().versionId());
         case IndexReply.Deleted(var deletion) -> deletion.versionId();
         default -> Optional.empty();

@@ -57,4 +57,43 @@ public record Extent(
         checksum,
         lastModified);
   }
+
+  /** Whether it has a checksum that only its key opens. */
+  public boolean hasSealedChecksum() {
+    return checksum.filter(Checksum::isSealed).isPresent();
+  }
+
+  /** Whether it has a checksum that is not sealed. */
+  public boolean hasOpenChecksum() {
+    return checksum.isPresent() && !hasSealedChecksum();
+  }
+
+  /** The same stream, with its checksum in another form. */
+  public Extent withChecksum(Optional<Checksum> changed) {
+    return with(location, etag, changed);
+  }
+
+  /** For a stream of an object, which nobody asks for its ETag. That may be an MD5. */
+  public Extent withoutEtag() {
+    return with(location, "", checksum);
+  }
+
+  /** For a caller that reads no data. */
+  public Extent withoutInlineData() {
+    return location instanceof Inline ? with(new Inline(new byte[0]), etag, checksum) : this;
+  }
+
+  private Extent with(Location newLocation, String newEtag, Optional<Checksum> newChecksum) {
+    return new Extent(
+        partNumber,
+        plainLength,
+        streamId,
+        sealedKey,
+        wrappedKey,
+        streamHeader,
+        newLocation,
+        newEtag,
+        newChecksum,
+        lastModified);
+  }
 }

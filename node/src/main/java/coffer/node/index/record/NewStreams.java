@@ -1,8 +1,10 @@
 package coffer.node.index.record;
 
+import coffer.kms.envelope.ChecksumKey;
 import coffer.kms.envelope.SealedKey;
 import coffer.store.encryption.ObjectEncryption;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Streams that replace others with the same plaintext.
@@ -23,8 +25,16 @@ public record NewStreams(
    * The new stream of a part.
    *
    * @param streamId the stream that the part must still have
+   * @param opens the key of that stream's checksums, if they are sealed
+   * @param seals the key of the new stream's checksums, if they are to be sealed
    */
-  public record Replacement(String streamId, Extent extent) {
+  public record Replacement(
+      String streamId, Extent extent, Optional<ChecksumKey> opens, Optional<ChecksumKey> seals) {
+    /** For a stream whose checksums stay as they are. */
+    public Replacement(String streamId, Extent extent) {
+      this(streamId, extent, Optional.empty(), Optional.empty());
+    }
+
     /** Whether the stream stays, and only its keys are new. */
     public boolean keepsStream() {
       return streamId.equals(extent.streamId());

@@ -18,4 +18,7 @@ public record StreamPage(
     SealedKey sealedKey,
     boolean moving,
     List<Extent> extents,
-    boolean last) {}
+    boolean last) {
+  /** So many streams without inline data fit into a reply, even with the longest contexts. */
+  public static final int WITHOUT_DATA_MAX = 500;
+}

@@ -100,7 +100,7 @@ final class FileUploads implements Uploads {
   }
 
   @Override
-  public CompletionStage<ObjectInfo> complete(Complete complete) {
+  public CompletionStage<ObjectInfo> complete(Complete complete, Requester requester) {
     return threads.run(() -> join(complete));
   }
 
@@ -140,7 +140,7 @@ final class FileUploads implements Uploads {
 
   @Override
   public CompletionStage<List<Part>> parts(
-      Bucket bucket, Upload upload, int afterNumber, int limit) {
+      Bucket bucket, Upload upload, int afterNumber, int limit, Requester requester) {
     var folder = folder(bucket);
     return threads.run(
         () ->

@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.kms.envelope.ChecksumKey;
 import coffer.kms.envelope.SealedKey;
 import coffer.kms.ring.KeyRing;
 import coffer.node.index.call.IndexCodec.MalformedCallException;
 import coffer.node.index.log.VoterTerm;
+import coffer.node.index.record.CompletionKeys;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.Garbage;
 import coffer.node.index.record.Judged;
@@ -17,6 +19,7 @@ import coffer.node.index.record.NewKeys;
 import coffer.node.index.record.NewStreams;
 import coffer.node.index.record.ObjectRecord;
 import coffer.node.index.record.Samples;
+import coffer.node.index.record.StreamKey;
 import coffer.node.index.record.StreamOwner;
 import coffer.node.index.record.StreamPage;
 import coffer.node.peer.Member;
@@ -148,7 +151,7 @@ final class IndexCodecTest {
                 new SealedKey(SealedKey.Purpose.STORE, "arn", Map.of("a", "b"), new byte[] {2}),
                 List.of(new byte[] {3})),
             Optional.of(true)),
-        new IndexCall.ListStreams(StreamOwner.upload(bucket, "k", "u"), 3),
+        new IndexCall.ListStreams(StreamOwner.upload(bucket, "k", "u"), 3, Optional.of(5)),
         new IndexCall.ReplaceStreams(
             StreamOwner.version(bucket, "k", "null"),
             new NewStreams(
@@ -164,7 +167,18 @@ final class IndexCodecTest {
         new IndexCall.CreateUpload(bucket, upload),
         new IndexCall.PutPart(
             bucket, "k", "u", Samples.extent(3, 4, 5, Samples.run(6)), Optional.empty()),
-        new IndexCall.CompleteUpload(complete, "etag", Samples.NOW),
+        new IndexCall.CompleteUpload(
+            complete,
+            "etag",
+            Samples.NOW,
+            Optional.of(
+                new CompletionKeys(
+                    Map.of(Samples.id(1), new ChecksumKey(new byte[32])),
+                    new ChecksumKey(new byte[32]),
+                    new SealedKey(SealedKey.Purpose.OBJECT_KEY, "arn", Map.of(), new byte[3])))),
+        new IndexCall.SealChecksums(
+            StreamOwner.upload(bucket, "k", "u"),
+            List.of(new StreamKey(1, Samples.id(1), Optional.of(new ChecksumKey(new byte[32]))))),
         new IndexCall.AbortUpload(bucket, "k", "u"),
         new IndexCall.ReplaceBlob(new byte[] {1, 2}, Samples.id(1), Samples.id(2)),
         new IndexCall.Collected(List.of(Samples.id(1), Samples.id(2))),

@@ -96,7 +96,8 @@ final class CommitKeysTest {
             WriteCondition.NONE,
             false),
         "e",
-        Samples.NOW);
+        Samples.NOW,
+        Optional.empty());
   }
 
   private IndexCall.Write replacement(SealedKey before, SealedKey after) {

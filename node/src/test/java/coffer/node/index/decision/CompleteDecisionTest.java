@@ -180,7 +180,9 @@ final class CompleteDecisionTest {
             OptionalLong.empty(),
             WriteCondition.NONE,
             false);
-    return view.apply(CompleteDecision.complete(view, complete, "e", Samples.NOW, Samples.NOW))
+    return view.apply(
+            CompleteDecision.complete(
+                view, complete, Optional.empty(), "e", Samples.NOW, Samples.NOW))
         .info()
         .size();
   }

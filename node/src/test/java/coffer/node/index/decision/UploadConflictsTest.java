@@ -4,7 +4,7 @@ import static coffer.node.index.decision.MapView.assertRefused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import coffer.node.index.record.ObjectRecord;
+import coffer.node.index.record.Completion;
 import coffer.node.index.record.Samples;
 import coffer.node.index.row.ObjectRow;
 import coffer.store.Failure;
@@ -43,13 +43,14 @@ final class UploadConflictsTest {
     view.apply(UploadDecisions.putPart(view, BUCKET, "k", "u", part, List.of(), Samples.NOW));
   }
 
-  private Decision<ObjectRecord> complete(WriteCondition condition) {
+  private Decision<Completion> complete(WriteCondition condition) {
     var parts = List.of(new ListedPart(1, "%032x".formatted(1050), Optional.empty()));
     var upload = Samples.upload("k", "u").upload();
     var complete =
         new Complete(
             BUCKET, upload, parts, Optional.empty(), OptionalLong.empty(), condition, false);
-    return CompleteDecision.complete(view, complete, "opaque", Samples.NOW, Samples.NOW);
+    return CompleteDecision.complete(
+        view, complete, Optional.empty(), "opaque", Samples.NOW, Samples.NOW);
   }
 
   @Test

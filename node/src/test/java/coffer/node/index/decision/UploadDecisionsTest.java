@@ -4,8 +4,8 @@ import static coffer.node.index.decision.MapView.assertRefused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.index.record.Completion;
 import coffer.node.index.record.Extent;
-import coffer.node.index.record.ObjectRecord;
 import coffer.node.index.record.Samples;
 import coffer.node.index.record.UploadRecord;
 import coffer.node.index.row.RowKeys;
@@ -75,12 +75,15 @@ final class UploadDecisionsTest {
         BUCKET, upload.upload(), List.of(parts), checksum, size, WriteCondition.NONE, consecutive);
   }
 
-  private ObjectRecord make(Complete complete) {
-    return view.apply(CompleteDecision.complete(view, complete, "opaque", NOW, NOW));
+  private Completion make(Complete complete) {
+    return view.apply(
+        CompleteDecision.complete(view, complete, Optional.empty(), "opaque", NOW, NOW));
   }
 
   private void refused(Failure error, Complete complete) {
-    assertRefused(error, () -> CompleteDecision.complete(view, complete, "opaque", NOW, NOW));
+    assertRefused(
+        error,
+        () -> CompleteDecision.complete(view, complete, Optional.empty(), "opaque", NOW, NOW));
   }
 
   @Test
@@ -98,7 +101,7 @@ final class UploadDecisionsTest {
     part(9, 19, 5);
     var made = make(complete(true, listed(1, 11), listed(2, 12), listed(3, 13)));
     var found = ObjectDecisions.find(view, BUCKET, "k", Optional.empty()).orElseThrow();
-    assertEquals(made.info(), found.info());
+    assertEquals(made.info(), found.info().withChecksums(found.info().checksum(), List.of()));
     assertEquals("opaque", found.info().etag());
     assertEquals(2 * BIG + 5, found.info().size());
     assertEquals(
@@ -147,7 +150,10 @@ final class UploadDecisionsTest {
     var later = NOW.plus(Duration.ofMinutes(15));
     assertEquals(
         made.info().etag(),
-        CompleteDecision.complete(view, call, "", later, later).result().info().etag());
+        CompleteDecision.complete(view, call, Optional.empty(), "", later, later)
+            .result()
+            .info()
+            .etag());
     view.apply(GarbageDecisions.expired(view, Instant.EPOCH, later, 10));
     assertRefused(Failure.NO_SUCH_UPLOAD, () -> make(call));
     assertEquals(0, view.count(RowKeys.COMPLETED));

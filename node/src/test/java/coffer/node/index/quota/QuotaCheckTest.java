@@ -168,7 +168,8 @@ final class QuotaCheckTest {
         new Uploads.Complete(
             bucket, upload, parts, Optional.empty(), OptionalLong.empty(), ANY, false),
         "e",
-        NOW);
+        NOW,
+        Optional.empty());
   }
 
   @Test

@@ -103,7 +103,7 @@ final class FileUploadsTest {
   }
 
   private ObjectInfo complete(Upload upload, String etag) {
-    return get(uploads.complete(completion(upload, etag)));
+    return get(uploads.complete(completion(upload, etag), Requester.of(Principal.ANONYMOUS)));
   }
 
   private static Uploads.Complete completion(Upload upload, String etag) {
@@ -209,7 +209,16 @@ final class FileUploadsTest {
 
     assertEquals(
         Failure.INVALID_PART,
-        refusal(() -> get(uploads.complete(completion(upload, etag, Optional.of(other))))));
-    assertEquals(0, get(uploads.complete(completion(upload, etag, Optional.of(crc32)))).size());
+        refusal(
+            () ->
+                get(
+                    uploads.complete(
+                        completion(upload, etag, Optional.of(other)),
+                        Requester.of(Principal.ANONYMOUS)))));
+    assertEquals(
+        0,
+        get(uploads.complete(
+                completion(upload, etag, Optional.of(crc32)), Requester.of(Principal.ANONYMOUS)))
+            .size());
   }
 }

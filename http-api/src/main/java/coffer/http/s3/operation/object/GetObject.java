@@ -34,7 +34,9 @@ public final class GetObject implements S3Operation {
     return switch (conditions.evaluate(info)) {
       case FAILED -> throw conditions.refusal(info);
       case NOT_MODIFIED -> CompletableFuture.completedStage(notModified(found.bucket(), info));
-      case PROCEED -> send(call, found, SelectedBytes.of(request.headers(), request.query(), info));
+      case PROCEED ->
+          read.select(call, found.bucket(), found.object())
+              .thenCompose(slice -> send(call, found, slice));
     };
   }
 

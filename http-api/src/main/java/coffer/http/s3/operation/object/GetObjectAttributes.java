@@ -106,19 +106,24 @@ public final class GetObjectAttributes implements S3Operation {
     var marker =
         NumberParameters.marker("part-number-marker", headers.first("x-amz-part-number-marker"));
     var key = ObjectKeys.of(request);
-    var looked = objects.infoWithParts(bucket, key, version);
+    var looked =
+        objects
+            .infoWithParts(bucket, key, version)
+            .thenCompose(found -> objects.describe(bucket, version, found));
     return NotFound.require(access, call, bucket, key, version, looked)
         .thenCompose(
-            info -> {
+            object -> {
+              var info = object.info();
               call.requireSignatureFor(info.encryption().algorithm());
               CustomerKeyRules.requireToRead(info.encryption(), call.requester().customerKey());
               boolean summed =
                   requested.contains(Attribute.Checksum)
                       || requested.contains(Attribute.ObjectParts);
-              return summed && info.checksum().isPresent()
+              return summed && (info.checksum().isPresent() || info.hasSealedChecksums())
                   ? access
                       .authorizeChecksums(call, bucket, key, info.encryption())
-                      .thenApply(permitted -> info)
+                      .thenCompose(
+                          _ -> object.withChecksums(0, info.size(), call.requester(bucket)))
                   : CompletableFuture.completedStage(info);
             })
         .thenApply(

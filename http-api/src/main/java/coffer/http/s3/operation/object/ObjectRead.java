@@ -26,6 +26,7 @@ import coffer.store.lock.ObjectLockConfiguration;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.ObjectInfo.PartInfo;
 import coffer.store.object.Objects;
+import coffer.store.object.Objects.Described;
 import coffer.store.object.Objects.Handle;
 import java.time.Clock;
 import java.util.LinkedHashMap;
@@ -67,18 +68,40 @@ public final class ObjectRead {
   }
 
   /** Like {@link #find}, but returns only the metadata. */
-  CompletionStage<Found<ObjectInfo>> info(S3Call call) {
+  CompletionStage<Found<Described>> info(S3Call call) {
     var request = call.request();
     boolean ofPart =
         request.query().has("partNumber")
             || (request.headers().has("range") && wantsChecksum(request.headers()));
     Lookup<ObjectInfo> looking = ofPart ? objects::infoWithParts : objects::info;
-    var found = find(call, looking, Function.<ObjectInfo>identity());
-    return wantsChecksum(request.headers()) ? found.thenCompose(of -> withKey(call, of)) : found;
+    boolean summed = wantsChecksum(request.headers());
+    Lookup<Described> describing =
+        (bucket, key, version) ->
+            looking
+                .at(bucket, key, version)
+                .thenCompose(
+                    found ->
+                        summed
+                            ? objects.describe(bucket, version, found)
+                            : CompletableFuture.completedFuture(found.map(info -> () -> info)));
+    var found = find(call, describing, Described::info);
+    return summed ? found.thenCompose(of -> withKey(call, of)) : found;
   }
 
-  private CompletionStage<Found<ObjectInfo>> withKey(S3Call call, Found<ObjectInfo> found) {
-    var info = found.object();
+  /** Selects the bytes of a request, and opens their checksum if the client asks for it. */
+  CompletionStage<SelectedBytes> select(S3Call call, Bucket bucket, Described object) {
+    var headers = call.request().headers();
+    var query = call.request().query();
+    var slice = SelectedBytes.of(headers, query, object.info());
+    return slice.checksum().filter(Checksum::isSealed).isPresent() && wantsChecksum(headers)
+        ? object
+            .withChecksums(slice.from(), slice.length(), call.requester(bucket))
+            .thenApply(opened -> SelectedBytes.of(headers, query, opened))
+        : CompletableFuture.completedFuture(slice);
+  }
+
+  private CompletionStage<Found<Described>> withKey(S3Call call, Found<Described> found) {
+    var info = found.object().info();
     if (info.checksum().isEmpty()) {
       return CompletableFuture.completedStage(found);
     }

@@ -243,7 +243,8 @@ public record RoleReplicas(
                                         Optional.empty(),
                                         OptionalLong.of(original.info().size()),
                                         condition(write, call),
-                                        false)))
+                                        false),
+                                    call.requester()))
                     .exceptionallyCompose(
                         failure ->
                             uploads

@@ -140,8 +140,8 @@ public final class CompleteMultipartUpload implements S3Operation {
         withChecksums
             ? encryption
                 .authorizeParts(bucket, asked.upload(), call.caller())
-                .thenCompose(_ -> changing.complete(asked))
-            : changing.complete(asked);
+                .thenCompose(_ -> changing.complete(asked, call.requester()))
+            : changing.complete(asked, call.requester());
     return completed.thenCompose(info -> answer(call, bucket, info, withChecksums && !open));
   }
 

@@ -57,7 +57,7 @@ public final class ListParts implements S3Operation {
                   upload.checksumAlgorithm().isPresent());
               return access
                   .authorizeChecksums(call, bucket, upload.key(), upload.encryption())
-                  .thenCompose(permitted -> parts(bucket, upload, marker, maxParts))
+                  .thenCompose(permitted -> parts(call, bucket, upload, marker, maxParts))
                   .thenApply(
                       parts ->
                           S3Response.xml(200, xml(bucket, upload, parts, marker, maxParts))
@@ -66,10 +66,10 @@ public final class ListParts implements S3Operation {
   }
 
   private CompletionStage<List<Part>> parts(
-      Bucket bucket, Upload upload, int marker, int maxParts) {
+      S3Call call, Bucket bucket, Upload upload, int marker, int maxParts) {
     return maxParts == 0
         ? CompletableFuture.completedStage(List.of())
-        : uploads.parts(bucket, upload, marker, maxParts);
+        : uploads.parts(bucket, upload, marker, maxParts, call.requester());
   }
 
   /**

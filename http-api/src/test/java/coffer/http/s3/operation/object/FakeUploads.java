@@ -76,7 +76,7 @@ public final class FakeUploads implements Uploads {
   }
 
   @Override
-  public CompletionStage<ObjectInfo> complete(Complete complete) {
+  public CompletionStage<ObjectInfo> complete(Complete complete, Requester requester) {
     var id = complete.upload().uploadId();
     var before = completed.get(id);
     if (before != null) {
@@ -100,7 +100,7 @@ public final class FakeUploads implements Uploads {
 
   @Override
   public CompletionStage<List<Part>> parts(
-      Bucket bucket, Upload upload, int afterNumber, int limit) {
+      Bucket bucket, Upload upload, int afterNumber, int limit, Requester requester) {
     return CompletableFuture.completedStage(
         of(upload.uploadId()).tailMap(afterNumber, false).values().stream()
             .limit(limit + 1L)
