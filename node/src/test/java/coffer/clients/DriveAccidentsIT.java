@@ -3,9 +3,11 @@ package coffer.clients;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.kms.rootkey.RootKeyException;
 import coffer.kms.rootkey.VitalFile;
 import coffer.node.config.DataFolder;
 import coffer.node.config.StartException;
@@ -166,6 +168,45 @@ final class DriveAccidentsIT {
     }
   }
 
+  private void loseHostFolder() throws IOException {
+    Folders.delete(root.resolve("a/root-key").toRealPath().getParent());
+  }
+
+  @Test
+  void drivesTogetherReplaceALostHostFolder() throws Exception {
+    String[] others = {"b", "c", "d", "e"};
+    create("a", others);
+    var rotated = Coffer.run("root-key", "rotate", "--data", at("a"));
+    assertTrue(rotated.endsWith("exit 0"), rotated);
+    loseHostFolder();
+    var shown = Coffer.run("root-key", "status", "--data", at("a"));
+    assertTrue(shown.contains("5 drives have a share of the key, and any 3 give it"), shown);
+
+    loseHostFolder();
+    Files.write(root.resolve("b/key-share"), new byte[8192]);
+    move("d", "d-away");
+    move("e", "e-away");
+    var said = String.valueOf(assertThrows(RootKeyException.class, () -> start("a", others)));
+    assertTrue(said.contains("needs the shares of 3 drives, and 2 are found"), said);
+    move("d-away", "d");
+    try (var node = start("a", others)) {
+      node.assertHas("old");
+      assertFalse(node.status().contains("KEY_SHARES_MISSING"));
+      move("c", "c-away");
+      move("d", "d-away");
+      HealthPages.await(node::status, text -> text.contains("KEY_SHARES_MISSING"));
+    }
+
+    move("c-away", "c");
+    move("d-away", "d");
+    var conf = Files.writeString(root.resolve("conf"), "root-key-file = \"" + at("key") + "\"");
+    var moved = Coffer.run("root-key", "move", "--data", at("a"), "--config", conf.toString());
+    assertTrue(moved.endsWith("exit 0"), moved);
+    for (var drive : List.of("a", "b", "c", "d")) {
+      assertFalse(Files.exists(root.resolve(drive).resolve("key-share")), drive);
+    }
+  }
+
   @Test
   void lateDriveWithNewerWritesStopsTheNodeUntilOneHistoryIsKept() throws Exception {
     create("a", "b");
@@ -175,6 +216,9 @@ final class DriveAccidentsIT {
     }
     move("b-away", "b");
     move("a", "a-away");
+    assertRefused("are outdated", "a", "b");
+    var recovered = Coffer.run("recover", "--data", at("a"), "--drive", at("b"), "--yes");
+    assertTrue(recovered.endsWith("exit 0"), recovered);
 
     try (var node = start("a", "b")) {
       move("a-away", "a");

@@ -52,7 +52,8 @@ public record GeneratedKeyFile(Path path) {
     return keys;
   }
 
-  private static Optional<RootKey> decoded(byte[] content) {
+  /** The key in the content of such a file, which is cleared. The caller closes the key. */
+  public static Optional<RootKey> decoded(byte[] content) {
     var bytes = KeyFileFormat.decode(content);
     var key = bytes.map(RootKey::copyOf);
     bytes.ifPresent(used -> Arrays.fill(used, (byte) 0));

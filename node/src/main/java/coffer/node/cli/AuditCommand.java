@@ -24,7 +24,7 @@ final class AuditCommand {
 
     @Override
     public void run() {
-      var report = AuditFolder.verify(folder.settings());
+      var report = AuditFolder.verify(folder.settingsWithKey());
       if (report.unchained() > 0) {
         System.out.println(
             Count.of(report.unchained(), "record") + " of an earlier release cannot be verified");

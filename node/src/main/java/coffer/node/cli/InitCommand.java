@@ -3,6 +3,7 @@ package coffer.node.cli;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
 import coffer.node.config.OffsetClock;
+import coffer.node.config.RememberedStore;
 import coffer.node.config.StartException;
 import coffer.node.start.ClusterFolder;
 import picocli.CommandLine.Command;
@@ -25,10 +26,12 @@ final class InitCommand implements Runnable {
       throw new StartException(
           "coffer init creates only the data folder: give --drive to coffer serve");
     }
-    var configuration = NodeConfiguration.of(options, System.getenv());
-    var settings = configuration.settings();
-    var token = ClusterFolder.init(configuration, OffsetClock.system());
-    options.clusterIdFile().ifPresent(file -> file.remember(settings.data()));
+    var remembered = new RememberedStore(NodeConfiguration.of(options, System.getenv()), options);
+    var configuration = remembered.configuration();
+    var token =
+        remembered.open(
+            () -> ClusterFolder.init(configuration, OffsetClock.system()),
+            _ -> configuration.settings().data());
     System.out.println("cluster " + token.clusterId());
     System.out.println("token " + token.token());
   }

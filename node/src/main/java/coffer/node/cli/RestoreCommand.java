@@ -10,6 +10,7 @@ import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.OffsetClock;
+import coffer.node.config.RememberedStore;
 import coffer.node.config.StartException;
 import coffer.node.config.UserPath;
 import coffer.node.folder.mirror.Home;
@@ -128,13 +129,21 @@ final class RestoreCommand implements Runnable {
         requireComplete(result.leftOut(), result.refused());
         return;
       }
+      var remembered = new RememberedStore(configuration());
+      if (!Restore.isServed(home)) {
+        remembered.requireMounted();
+      }
       if (keysOnly) {
         FolderRestore.keys(
             settings(), configuration().hostFolder(), chosenZone(), keyFile(), named, chosen);
+        remembered.remember();
         tell("made " + settings().data() + " with the keys of backup " + chosen);
         return;
       }
       var restored = restore(home, named, chosen);
+      if (!running) {
+        remembered.remember();
+      }
       System.out.println(
           "coffer: restored backup %s: %s, %s, %s"
               .formatted(

@@ -131,12 +131,19 @@ final class RootKeyCommand {
 
     @Override
     public void run() {
-      KeyStatus.of(folder.settings()).forEach(System.out::println);
+      var home = folder.settingsWithKey();
+      KeyStatus.of(home).forEach(System.out::println);
+      KeyStatus.withoutHostFolder(folder.configured(), home).ifPresent(System.out::println);
     }
   }
 
   private static void change(FolderOptions folder, Change change, Consumer<NodeSettings> command) {
-    StoppedMirrors.change(folder.configured(), change, command, RootKeyCommand::tell);
+    StoppedMirrors.change(
+        folder.configured(),
+        folder.configuration().hostFolder(),
+        change,
+        command,
+        RootKeyCommand::tell);
   }
 
   private static void tell(String text) {

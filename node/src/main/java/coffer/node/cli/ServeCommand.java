@@ -10,8 +10,8 @@ import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.OffsetClock;
+import coffer.node.config.RememberedStore;
 import coffer.node.config.RootCredentials;
-import coffer.node.config.StartException;
 import coffer.node.start.EndpointHosts;
 import coffer.node.start.Node;
 import coffer.node.start.NodeSupervisor;
@@ -54,14 +54,16 @@ public final class ServeCommand implements Runnable {
 
   @Override
   public void run() {
-    var configuration = NodeConfiguration.of(options, System.getenv());
+    var given = NodeConfiguration.of(options, System.getenv());
+    var remembered = new RememberedStore(given, options);
+    var configuration = remembered.configuration();
     var settings = configuration.settings();
     FolderRestore.requireWhole(settings.data());
     System.out.println("coffer: zone " + settings.zone());
     System.out.println("coffer: data in " + settings.data());
     var systemd = SystemdNotifier.ofThisProcess();
     var running = new NodeSupervisor(configuration, OffsetClock.system());
-    var started = start(running, settings, systemd);
+    var started = remembered.open(() -> start(running, systemd), with -> with.node().folder());
     BoundedWaitOutput.wrapStandardError();
     var drain = configuration.endpoint().drain().total();
     Runtime.getRuntime()
@@ -116,16 +118,10 @@ public final class ServeCommand implements Runnable {
     return "coffer: console at " + url + ConsoleRedirect.PATH;
   }
 
-  private Node.Started start(NodeSupervisor node, NodeSettings settings, SystemdNotifier systemd) {
-    var idFile = options.clusterIdFile();
-    Node.Started started;
+  private static Node.Started start(NodeSupervisor node, SystemdNotifier systemd) {
     try (var _ = StartProgress.reportedTo(systemd)) {
-      started = node.start();
-    } catch (StartException refusal) {
-      throw idFile.map(file -> file.explained(refusal, settings)).orElse(refusal);
+      return node.start();
     }
-    idFile.ifPresent(file -> file.remember(started.node().folder()));
-    return started;
   }
 
   /** Whether a person reads the output, rather than a file, a pipe or a service's log. */

@@ -47,7 +47,8 @@ final class TokenCommand implements Runnable {
   @Override
   public void run() {
     var validity = validity();
-    var token = ClusterFolder.token(folder.settings(), validity, OffsetClock.system()).token();
+    var token =
+        ClusterFolder.token(folder.settingsWithKey(), validity, OffsetClock.system()).token();
     System.out.println(json ? StatusPage.json(Map.of("token", token)) : token);
   }
 }

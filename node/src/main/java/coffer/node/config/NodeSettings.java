@@ -364,8 +364,22 @@ public record NodeSettings(
     return with(drive, port, moved.zone, moved.accessLog, List.copyOf(others));
   }
 
+  NodeSettings withStore(Optional<String> expected) {
+    return with(data, port, zone, accessLog, drives, expected);
+  }
+
   private NodeSettings with(
       Path data, int port, String zone, Optional<AccessLogSettings> accessLog, List<Path> drives) {
+    return with(data, port, zone, accessLog, drives, store);
+  }
+
+  private NodeSettings with(
+      Path data,
+      int port,
+      String zone,
+      Optional<AccessLogSettings> accessLog,
+      List<Path> drives,
+      Optional<String> store) {
     return new NodeSettings(
         data,
         host,

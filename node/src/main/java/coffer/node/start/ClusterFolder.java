@@ -56,7 +56,7 @@ public final class ClusterFolder implements LocalCluster.Commands {
     var settings = configuration.settings();
     var cluster =
         settings.cluster().orElseThrow(() -> new StartException("init needs --cluster-host"));
-    try (var home = Home.choose(settings, Set.of())) {
+    try (var home = Home.choose(settings, configuration.hostFolder(), Set.of())) {
       if (DataFolder.exists(settings.data())) {
         requireReachableBuckets(DataFolder.openUnlocked(settings.data()), settings.zone());
       }

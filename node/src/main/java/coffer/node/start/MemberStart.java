@@ -93,6 +93,7 @@ final class MemberStart {
     stopWith.accept("chunk store", disk);
     var layouts = opened.layouts(index, disk, peering.calls());
     stopWith.accept("layouts", layouts);
+    var shares = NodeKeyShares.start(opened, index, disk, stopWith);
     var others = ClusterServices.start(peering, index, disk, layouts, opened);
     stopWith.accept("membership", others);
     stopWith.accept("fence", fenceWatch.start(peering.routineCalls(), opened.workers()));
@@ -130,6 +131,7 @@ final class MemberStart {
         Optional.of(others),
         Optional.empty(),
         layouts,
+        shares,
         new GarbageHold(),
         opened.time(),
         opened.workers());

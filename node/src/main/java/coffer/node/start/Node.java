@@ -4,9 +4,11 @@ import coffer.kms.rootkey.RootKeySource;
 import coffer.kms.rootkey.RootKeys;
 import coffer.kms.rootkey.Rotation.Stage;
 import coffer.kms.stage.Reason;
+import coffer.node.cluster.join.ClusterKey;
 import coffer.node.cluster.recover.Fence;
 import coffer.node.config.ClusterSettings;
 import coffer.node.config.DataFolder;
+import coffer.node.config.HostFolder;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.RootCredentials;
@@ -153,6 +155,7 @@ public final class Node implements AutoCloseable {
     }
     return start(
         settings,
+        configuration.hostFolder(),
         Optional.empty(),
         giveUp,
         home -> new Node(home, configuration, clock, restart, displaced, () -> false));
@@ -169,6 +172,7 @@ public final class Node implements AutoCloseable {
     var all = Stream.concat(given.drives().stream(), added).distinct().toList();
     return start(
         given.withDrives(all),
+        configuration.hostFolder(),
         store,
         stopRequested,
         next -> new Node(next, configuration, clock, restart, displaced, stopRequested));
@@ -176,6 +180,7 @@ public final class Node implements AutoCloseable {
 
   private static Started start(
       NodeSettings settings,
+      HostFolder host,
       Optional<String> earlier,
       BooleanSupplier giveUp,
       Function<Home, Node> create) {
@@ -184,7 +189,7 @@ public final class Node implements AutoCloseable {
     var damaged = new HashSet<Path>();
     boolean ranOutOfRoom = false;
     while (true) {
-      var node = create.apply(Home.chooseEvenIfReadOnly(settings, damaged));
+      var node = create.apply(Home.chooseEvenIfReadOnly(settings, host, damaged));
       try {
         return node.start(earlier, ranOutOfRoom);
       } catch (RuntimeException failed) {
@@ -283,7 +288,7 @@ public final class Node implements AutoCloseable {
             configuration.hostFolder(), home.configured(), folder, !folder.path().equals(folder()));
     var fence = new Fence(folder);
     fence.requireAdmitted();
-    secrets.findKey();
+    secrets.findKey(() -> joining.flatMap(ClusterKey::fetch));
     var parts = checkedParts(folder);
     var taken =
         joining

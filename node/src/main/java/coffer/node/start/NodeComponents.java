@@ -3,6 +3,7 @@ package coffer.node.start;
 import coffer.node.backup.service.GarbageHold;
 import coffer.node.bucket.ShardedBuckets.BucketActors;
 import coffer.node.cluster.layout.Layouts;
+import coffer.node.folder.mirror.KeyShareKeeper;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.runtime.clock.NodeClock;
@@ -21,6 +22,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * @param authority issues the certificates of the endpoint and of nodes; empty if neither needs any
  * @param others empty for a standalone node
  * @param repair empty for a node of a cluster
+ * @param shares empty while the store is only read
  * @param hold keeps garbage for backups
  * @param time the trusted time for expiry, and the clock for timestamps
  */
@@ -34,6 +36,7 @@ record NodeComponents(
     Optional<ClusterServices> others,
     Optional<StandaloneHealing> repair,
     Layouts layouts,
+    Optional<KeyShareKeeper> shares,
     GarbageHold hold,
     NodeClock time,
     Workers workers) {}

@@ -50,7 +50,7 @@ final class NodeMirrors {
   }
 
   /** A drain of the data folder moves only its blobs. */
-  private static MirrorDrive drive(DriveStatus drive) {
+  static MirrorDrive drive(DriveStatus drive) {
     Use use;
     if (drive.state().isFault()) {
       use = Use.OUT;

@@ -6,6 +6,7 @@ import coffer.node.config.ExposedSecrets;
 import coffer.node.config.RootCredentials;
 import coffer.node.config.SecretLinks;
 import coffer.node.folder.host.HostSecrets;
+import coffer.node.folder.mirror.KeyShareKeeper;
 import coffer.node.rekey.Runs;
 import coffer.node.storage.drive.DriveStatus;
 import coffer.store.identity.ConfiguredIdentities.Credentials;
@@ -75,7 +76,8 @@ final class SecretsReview {
                 && generated
                     .get()
                     .filter(now -> now.accessKeyId().equals(exposed.accessKeyId()))
-                    .isPresent()));
+                    .isPresent()),
+        base.shares().filter(KeyShareKeeper::isKeyAtRisk).isPresent());
   }
 
   /**

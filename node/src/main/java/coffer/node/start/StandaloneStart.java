@@ -99,6 +99,7 @@ final class StandaloneStart {
         Optional.empty(),
         Optional.of(repair),
         layouts,
+        NodeKeyShares.start(opened, index, disk, stopWith),
         new GarbageHold(),
         opened.time(),
         opened.workers());

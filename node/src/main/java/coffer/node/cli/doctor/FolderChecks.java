@@ -2,6 +2,7 @@ package coffer.node.cli.doctor;
 
 import coffer.kms.rootkey.PrivateFile;
 import coffer.kms.rootkey.RootKeyException;
+import coffer.kms.rootkey.RootKeySource;
 import coffer.kms.rootkey.RootKeys;
 import coffer.kms.stage.Reason;
 import coffer.node.config.DataFolder;
@@ -10,6 +11,7 @@ import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.folder.host.HostSecrets;
 import coffer.node.folder.mirror.Home;
+import coffer.node.folder.mirror.StoppedShares;
 import coffer.node.peer.tls.AuthorityInfo;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.peer.tls.TlsException;
@@ -142,6 +144,14 @@ final class FolderChecks {
                                       .formatted(clear, drive))))
           .orElse(Finding.ok(subject, "matches the data folder"));
     } catch (RootKeyException refused) {
+      if (settings.rootKey() instanceof RootKeySource.GeneratedFile) {
+        try (var key = new StoppedShares(settings, settings.data()).rebuild().orElse(null)) {
+          if (key != null) {
+            return Finding.warning(
+                subject, "the host folder lacks it, and a start rebuilds it from the drives");
+          }
+        }
+      }
       return Finding.problem(subject, String.valueOf(refused.getMessage()));
     }
   }

@@ -67,6 +67,7 @@ public final class RootKeyTransfer {
             .map(file -> transfer.settings(settings.data().toString(), drives, file).rootKey());
     StoppedMirrors.change(
         settings,
+        configuration.hostFolder(),
         Change.KEYS,
         home -> tell.accept(transfer.run(configuration, home, before)),
         tell);

@@ -6,6 +6,7 @@ import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.config.UserPath;
+import coffer.node.folder.host.LostKey;
 import coffer.node.folder.mirror.Home;
 import coffer.node.peer.tls.ClusterAuthority;
 import java.nio.file.Path;
@@ -73,6 +74,13 @@ public final class FolderOptions {
   /** Returns the settings with the folder that the node runs from, which may be a mirror. */
   public NodeSettings settings() {
     return Home.find(configured());
+  }
+
+  /** As {@link #settings}, for a command that opens the root key, which may have to be rebuilt. */
+  public NodeSettings settingsWithKey() {
+    var home = settings();
+    LostKey.restore(configuration(), home);
+    return home;
   }
 
   /** Returns the settings with the data folder as it is named. */

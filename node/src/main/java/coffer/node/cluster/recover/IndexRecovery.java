@@ -4,6 +4,7 @@ import coffer.kms.rootkey.RootKeys;
 import coffer.kms.stage.Reason;
 import coffer.node.cluster.rotation.FolderBinding;
 import coffer.node.config.DataFolder;
+import coffer.node.config.HostFolder;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.OffsetClock;
 import coffer.node.config.StartException;
@@ -38,11 +39,11 @@ final class IndexRecovery {
    * @param configured with the data folder and all drives
    * @return whether anything was damaged
    */
-  static boolean run(NodeSettings configured, Operator operator) {
+  static boolean run(NodeSettings configured, HostFolder host, Operator operator) {
     var damagedFolders = new HashSet<Path>();
     try {
       while (true) {
-        try (var home = Home.choose(configured, damagedFolders)) {
+        try (var home = Home.choose(configured, host, damagedFolders)) {
           var settings = home.settings();
 
           try (var folder = DataFolder.open(settings.data(), settings.zone())) {

@@ -3,9 +3,11 @@ package coffer.node.cluster.recover;
 import coffer.kms.rootkey.RootKeys;
 import coffer.node.cluster.join.ClusterAccess;
 import coffer.node.config.DataFolder;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.OffsetClock;
 import coffer.node.config.StartException;
+import coffer.node.folder.host.LostKey;
 import coffer.node.folder.mirror.Home;
 import coffer.node.folder.mirror.StoppedMirrors;
 import coffer.node.folder.part.StoreParts;
@@ -54,18 +56,20 @@ public final class Recovery {
 
   /**
    * As {@link #run} for a stopped node, after the recovery of its drives and of a damaged index.
-   *
-   * @param configured with the data folder and all drives
    */
-  public static void ofStopped(NodeSettings configured, Duration patience, Operator operator) {
-    var home = StoppedMirrors.recover(configured, operator::tell, operator::requireConsent);
+  public static void ofStopped(
+      NodeConfiguration configuration, Duration patience, Operator operator) {
+    var configured = configuration.settings();
+    var host = configuration.hostFolder();
+    var home = StoppedMirrors.recover(configured, host, operator::tell, operator::requireConsent);
     if (home.isEmpty()) {
       return;
     }
     var folder = DataFolder.openUnlocked(home.get().data());
     new Fence(folder).requireAdmitted();
+    LostKey.restore(configuration, home.get());
     if (!IndexRecovery.appliesTo(folder, home.get().zone())
-        || !IndexRecovery.run(configured, operator)) {
+        || !IndexRecovery.run(configured, host, operator)) {
       run(home.get(), patience, operator);
     } else if (!recoveredParts(Home.find(configured), operator)) {
       operator.tell("coffer: recovered. Start the node, and run coffer check --deep");

@@ -1,15 +1,18 @@
 package coffer.node.cluster.rotation;
 
 import coffer.kms.rootkey.RootKey;
+import coffer.kms.rootkey.RootKeySource;
 import coffer.kms.rootkey.RootKeys;
 import coffer.kms.rootkey.Rotation.Stage;
 import coffer.node.cluster.join.ClusterAccess;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
+import coffer.node.folder.mirror.StoppedShares;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The report on the root key of a data folder, whose node may be running, and of its cluster. */
@@ -25,6 +28,23 @@ public final class KeyStatus {
       boolean asks = key.rotation().stage() != Stage.SWITCHED;
       return lines(key, asks ? peers(settings, folder) : new PeerKeys(List.of()));
     }
+  }
+
+  /**
+   * The line on what the loss of the host folder would do to a generated key. Blocks.
+   *
+   * @param home the settings with the folder that the node runs from
+   */
+  public static Optional<String> withoutHostFolder(NodeSettings configured, NodeSettings home) {
+    if (!(home.rootKey() instanceof RootKeySource.GeneratedFile)) {
+      return Optional.empty();
+    }
+    var shares = new StoppedShares(configured, home.data());
+    return Optional.of(
+        "without the host folder: "
+            + (!shares.exist() && DataFolder.openUnlocked(home.data()).peers().size() > 1
+                ? "a join token brings the key from another node"
+                : shares.verdict()));
   }
 
   /** Opening the root key of a folder without one would make it. */

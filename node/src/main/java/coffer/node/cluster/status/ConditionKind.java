@@ -108,6 +108,10 @@ public enum ConditionKind {
       Severity.WARNING,
       "Bring back, replace or add drives. Mirrors are built automatically; the node's log says why"
           + " one has failed."),
+  KEY_SHARES_MISSING(
+      Severity.WARNING,
+      "Bring back, replace or add drives, and keep a copy of the key. Shares are made"
+          + " automatically; the node's log names a drive that takes none."),
   DRAIN_STUCK(
       Severity.WARNING,
       "\"coffer drive list --data DIR\" on that node shows the cause. Add a drive, or cancel the"

@@ -9,13 +9,26 @@ import java.util.stream.Stream;
  *
  * @param onDrive those whose file in the clear shares a file system with a drive
  * @param exposed those that drives have had in the clear, and that still open something
+ * @param sharesMissing whether the drives should replace a lost host folder, and could not
  */
-public record SecretsStanding(List<String> onDrive, List<String> exposed) {
+public record SecretsStanding(List<String> onDrive, List<String> exposed, boolean sharesMissing) {
   public static final String KEY = "the root key";
   public static final String CREDENTIALS = "the root credentials";
   public static final SecretsStanding SAFE = new SecretsStanding(List.of(), List.of());
 
+  public SecretsStanding(List<String> onDrive, List<String> exposed) {
+    this(onDrive, exposed, false);
+  }
+
   public Stream<Condition> conditions() {
+    return Stream.concat(
+        ConditionKind.KEY_SHARES_MISSING.of(
+            sharesMissing ? 1 : 0,
+            "The drives in service could not replace the root key in the host folder."),
+        ofExposure());
+  }
+
+  private Stream<Condition> ofExposure() {
     return Stream.concat(
         ConditionKind.SECRETS_ON_DRIVE.of(
             onDrive.size(),

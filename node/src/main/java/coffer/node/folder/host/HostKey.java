@@ -11,6 +11,7 @@ import coffer.node.config.DataFolder;
 import coffer.node.config.MirrorPaths;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.SecretLinks;
+import coffer.node.folder.mirror.StoppedShares;
 import coffer.node.runtime.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,9 +54,10 @@ record HostKey(HostPlace place, NodeSettings configured, DataFolder folder) {
    * Lets {@code root-key} lead to the folder's key, or in a new folder to where it is generated.
    * The key of an earlier release stays where it is.
    *
+   * @param fromCluster is asked for the key if neither a file nor the drives' shares have it
    * @throws RootKeyException if this machine does not have the key
    */
-  void find() throws IOException {
+  void find(Supplier<Optional<RootKey>> fromCluster) throws IOException {
     if (!VitalFile.exists(folder.path().resolve(RootKeys.CHECK_FILE))) {
       if (!Files.exists(link())) {
         expect();
@@ -69,7 +72,10 @@ record HostKey(HostPlace place, NodeSettings configured, DataFolder folder) {
       }
       return;
     }
-    var found = search(linked).or(this::rebuild);
+    var found =
+        search(linked)
+            .or(this::rebuild)
+            .or(() -> fromCluster.get().filter(key -> GeneratedKeyFile.opens(key, folder.path())));
     if (found.isPresent()) {
       try (var key = found.get()) {
         take(key);
@@ -85,9 +91,13 @@ record HostKey(HostPlace place, NodeSettings configured, DataFolder folder) {
     }
   }
 
-  /** The last resort, if no file on this machine has the folder's key. */
   private Optional<RootKey> rebuild() {
-    return Optional.empty();
+    var key = new StoppedShares(configured, folder.path()).rebuild();
+    if (key.isPresent()) {
+      LOG.warn(
+          "the host folder lacks the root key, which is rebuilt from the shares on the drives");
+    }
+    return key;
   }
 
   private Optional<RootKey> search(Path linked) throws IOException {
@@ -129,7 +139,7 @@ record HostKey(HostPlace place, NodeSettings configured, DataFolder folder) {
   private RootKeyException missing(Path linked) {
     var expected = file().path();
     return new RootKeyException(
-        ("the root key of %s is not on this machine: %s is missing%s. Put your copy of the key"
+        ("the root key of %s is not on this machine: %s is missing%s.%s Put your copy of the key"
                 + " there, or into the data folder as root-key, and start again. If the store has"
                 + " another host folder, a passphrase, a key file or a seal, configure that")
             .formatted(
@@ -137,7 +147,20 @@ record HostKey(HostPlace place, NodeSettings configured, DataFolder folder) {
                 expected,
                 Files.isSymbolicLink(link()) && !linked.equals(expected)
                     ? ", and so is " + linked
-                    : ""));
+                    : "",
+                otherWay()));
+  }
+
+  private String otherWay() {
+    var shares = new StoppedShares(configured, folder.path());
+    if (shares.exist()) {
+      return " The drives do not give it: %s. Mount the others, or give them with --drive."
+          .formatted(shares.verdict());
+    }
+    return folder.peers().size() > 1
+        ? " To get it from another node, start this one once with --join, --cluster-id and a new"
+            + " join token."
+        : "";
   }
 
   /** Makes the host folder's file that of this key, and the folder's own a link to it. */

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -87,11 +88,16 @@ public final class HostSecrets {
    * @throws coffer.kms.rootkey.RootKeyException if this machine does not have the key
    */
   public void findKey() {
+    findKey(Optional::empty);
+  }
+
+  /** As {@link #findKey()}, and asks the cluster for a key that this machine lacks. */
+  public void findKey(Supplier<Optional<RootKey>> fromCluster) {
     if (isGenerated()) {
       attempt(
           () -> {
             keyWasStored |= key.isStoredIn(folder.path());
-            key.find();
+            key.find(fromCluster);
           });
     }
   }
@@ -112,7 +118,7 @@ public final class HostSecrets {
   /** Changes the source of the key. The host folder has it afterwards only if it is the target. */
   public void moveKey(RootKeySource from, RootKeySource to) {
     if (from instanceof RootKeySource.GeneratedFile) {
-      attempt(key::find);
+      attempt(() -> key.find(Optional::empty));
     }
     try (var rootKey = RootKeys.open(from, folder.path())) {
       // What the drive has had in the clear is recorded before the move erases it.

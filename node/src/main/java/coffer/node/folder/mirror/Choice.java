@@ -56,6 +56,39 @@ sealed interface Choice {
     return ofPresent(found);
   }
 
+  /**
+   * Objects if the host folder knows of a roster that these drives have missed, or knows none while
+   * the missing half may have run alone. With all drives of its roster here, nothing newer is left
+   * to mount: they were put back to a snapshot together.
+   *
+   * @param host names the host folder
+   */
+  static Optional<Outdated> objection(
+      List<Sighting> found, Optional<Roster> remembered, String host) {
+    var newest = newest(found);
+    var present = found.stream().map(Sighting::id).collect(Collectors.toSet());
+    if (remembered.isEmpty()) {
+      var missing = absent(newest, newest.drives().keySet(), present);
+      return Optional.of(
+              new Outdated(
+                  "half of the node's drives are missing or empty (%s), and %s has no roster to tell whether the rest is outdated"
+                      .formatted(names(missing.stream()), host)))
+          .filter(_ -> 2 * missing.size() >= newest.drives().size());
+    }
+    var known = remembered.get();
+    var missing = absent(known, known.drives().keySet(), present);
+    // Epochs follow the clock, so a higher one alone does not show that the host folder is stale.
+    boolean follows =
+        newest.epoch() >= known.epoch()
+            && (newest.lineage().descendsFrom(known.lineage())
+                || known.current().stream().anyMatch(present::contains));
+    return Optional.of(
+            new Outdated(
+                "the drives that are here are outdated: %s knows of a later run with drives that are missing or empty (%s)"
+                    .formatted(host, names(missing.stream()))))
+        .filter(_ -> !follows && !missing.isEmpty());
+  }
+
   /** The drives of each history, that with the newest roster first. */
   static List<List<Sighting>> histories(List<Sighting> found) {
     var histories = new ArrayList<List<Sighting>>();

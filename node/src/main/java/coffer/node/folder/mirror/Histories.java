@@ -1,6 +1,7 @@
 package coffer.node.folder.mirror;
 
 import coffer.kms.stage.Reason;
+import coffer.node.config.HostFolder;
 import coffer.node.config.MirrorPaths;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
@@ -52,8 +53,8 @@ public final class Histories {
    * @param consent throws unless the operator agrees to what was told
    */
   public static void keep(
-      NodeSettings settings, Path drive, Consumer<String> tell, Runnable consent) {
-    try (var drives = LockedDrives.of(settings, Set.of(), DriveTimeouts.USUAL)) {
+      NodeSettings settings, HostFolder host, Path drive, Consumer<String> tell, Runnable consent) {
+    try (var drives = LockedDrives.of(settings, host, Set.of(), DriveTimeouts.USUAL)) {
       if (!describe(drives.sightings(), settings, tell)) {
         throw new StartException("these drives have only one history; nothing was changed");
       }

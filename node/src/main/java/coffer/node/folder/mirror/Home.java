@@ -4,6 +4,7 @@ import coffer.kms.rootkey.RootKeyException;
 import coffer.kms.stage.Reason;
 import coffer.node.config.ClusterSettings;
 import coffer.node.config.DataFolder;
+import coffer.node.config.HostFolder;
 import coffer.node.config.MirrorPaths;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
@@ -50,20 +51,22 @@ public final class Home implements AutoCloseable {
    * @param failed folders in which this start has failed
    * @throws StartException when no folder is known to have all acknowledged writes
    */
-  public static Home choose(NodeSettings settings, Set<Path> failed) {
-    return choose(settings, failed, DriveTimeouts.USUAL);
+  public static Home choose(NodeSettings settings, HostFolder host, Set<Path> failed) {
+    return choose(settings, host, failed, DriveTimeouts.USUAL);
   }
 
-  static Home choose(NodeSettings given, Set<Path> failed, DriveTimeouts timeouts) {
-    return among(LockedDrives.of(given, failed, timeouts), given);
+  static Home choose(
+      NodeSettings given, HostFolder host, Set<Path> failed, DriveTimeouts timeouts) {
+    return among(LockedDrives.of(given, host, failed, timeouts), given);
   }
 
   /** As {@link #choose}, but takes a folder on a read-only file system if no other is current. */
-  public static Home chooseEvenIfReadOnly(NodeSettings settings, Set<Path> failed) {
-    var drives = LockedDrives.of(settings, failed, DriveTimeouts.USUAL);
+  public static Home chooseEvenIfReadOnly(
+      NodeSettings settings, HostFolder host, Set<Path> failed) {
+    var drives = LockedDrives.of(settings, host, failed, DriveTimeouts.USUAL);
     if (drives.mayOnlyBeRead()) {
       drives.close();
-      drives = LockedDrives.of(settings, failed, DriveTimeouts.USUAL, true);
+      drives = LockedDrives.of(settings, host, failed, DriveTimeouts.USUAL, true);
     }
     return among(drives, settings);
   }
@@ -90,7 +93,7 @@ public final class Home implements AutoCloseable {
           throw new StartException(
               ("%s. Mount the drives and start again; nothing was written. If they are permanently"
                       + " lost, restore a backup, or run coffer recover --data %s with the same"
-                      + " drives to go on with what is left")
+                      + " drives and host folder to go on with what is left")
                   .formatted(reason, settings.data()));
       case Choice.Split(var reason) ->
           throw new StartException(
@@ -228,6 +231,8 @@ public final class Home implements AutoCloseable {
       // A log that an operator has given up is shorter than its index.
       long position = Math.max(home.entries(), lineage.reached());
       drives.rosters().begin(home.id(), current, lineage.startedAt(position));
+    } catch (HostRoster.Unrecorded failed) {
+      throw new StartException(Reason.of(failed));
     } catch (IOException failed) {
       throw new UncheckedIOException(
           "cannot write " + MirrorPaths.roster(home.drive()) + ": " + Reason.of(failed), failed);

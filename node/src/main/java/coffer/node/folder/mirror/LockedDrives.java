@@ -2,6 +2,8 @@ package coffer.node.folder.mirror;
 
 import coffer.kms.stage.Reason;
 import coffer.node.config.ClusterSettings;
+import coffer.node.config.DataFolder;
+import coffer.node.config.HostFolder;
 import coffer.node.config.MirrorPaths;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
@@ -23,9 +25,14 @@ import org.slf4j.LoggerFactory;
  * The drives of a node that have its roster, locked, with what is on them.
  *
  * @param sightings none if the node has no choice: it has never had a roster, or is in a cluster
+ * @param objection of the host folder to a run with these drives
  */
 record LockedDrives(
-    Rosters rosters, List<Sighting> sightings, DriveTimeouts timeouts, RosterSearch.Result search)
+    Rosters rosters,
+    List<Sighting> sightings,
+    DriveTimeouts timeouts,
+    RosterSearch.Result search,
+    Optional<Choice.Outdated> objection)
     implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LockedDrives.class);
   private static final String READ_ONLY = " is on a read-only file system";
@@ -36,15 +43,20 @@ record LockedDrives(
    * @param failed folders that count as damaged
    * @throws StartException when another process uses a drive
    */
-  static LockedDrives of(NodeSettings settings, Set<Path> failed, DriveTimeouts timeouts) {
-    return of(settings, failed, timeouts, false);
+  static LockedDrives of(
+      NodeSettings settings, HostFolder host, Set<Path> failed, DriveTimeouts timeouts) {
+    return of(settings, host, failed, timeouts, false);
   }
 
   /**
    * @param forReading whether folders on read-only file systems count as usable
    */
   static LockedDrives of(
-      NodeSettings settings, Set<Path> failed, DriveTimeouts timeouts, boolean forReading) {
+      NodeSettings settings,
+      HostFolder host,
+      Set<Path> failed,
+      DriveTimeouts timeouts,
+      boolean forReading) {
     if (MirrorPaths.isMirror(settings.data())) {
       throw new StartException(
           "%s is a mirror: give the node's usual data folder and drives, and it finds the latest by itself"
@@ -52,10 +64,15 @@ record LockedDrives(
     }
     var search = RosterSearch.mending(settings, timeouts);
     var found = search.drives();
+    var fork = search.origin().fork();
     if (search.isMember() || settings.cluster().flatMap(ClusterSettings::join).isPresent()) {
       var own = search.isMember() ? found : List.<RosterSearch.Found>of();
       return new LockedDrives(
-          new Rosters(own, Optional.empty(), timeouts), List.of(), timeouts, search);
+          new Rosters(own, Optional.empty(), new HostRoster(host, fork, timeouts), timeouts),
+          List.of(),
+          timeouts,
+          search,
+          Optional.empty());
     }
     var answers = new LinkedHashMap<RosterSearch.Found, DriveThread.Answer<Optional<Sighting>>>();
     found.forEach(
@@ -81,13 +98,31 @@ record LockedDrives(
         sightings.stream()
             .map(each -> each.file().roster())
             .max(Comparator.comparingLong(Roster::epoch));
+    var memory = new HostRoster(linked(host, sightings), fork, timeouts);
+    // A copy that starts for the first time begins a history of its own.
+    boolean isNewCopy =
+        sightings.stream().map(Sighting::drive).allMatch(search.origin().unmarked()::contains);
+    var objection =
+        newest
+            .filter(_ -> !isNewCopy)
+            .flatMap(
+                roster -> Choice.objection(sightings, memory.read(roster.owner()), memory.name()));
     var drives =
-        new LockedDrives(new Rosters(locked, newest, timeouts), sightings, timeouts, search);
+        new LockedDrives(
+            new Rosters(locked, newest, memory, timeouts), sightings, timeouts, search, objection);
     if (!inUse.isEmpty()) {
       drives.close();
       throw inUse.getFirst().inUse();
     }
     return drives;
+  }
+
+  private static HostFolder linked(HostFolder host, List<Sighting> sightings) {
+    return sightings.stream()
+        .filter(each -> each.flaw().isEmpty())
+        .max(Comparator.comparingLong(Sighting::epoch))
+        .map(each -> host.orLinkedFrom(DataFolder.openUnlocked(each.folder())))
+        .orElse(host);
   }
 
   /** Empty if the drive is in use. */
@@ -122,6 +157,9 @@ record LockedDrives(
       return Optional.empty();
     }
     var choice = Choice.of(sightings);
+    if (choice instanceof Choice.Run && objection.isPresent()) {
+      choice = objection.get();
+    }
     var rival = Histories.recordedRival(sightings, timeouts);
     return Optional.of(
         choice instanceof Choice.Split || rival.isEmpty()

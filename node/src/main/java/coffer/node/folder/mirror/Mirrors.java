@@ -218,7 +218,10 @@ public final class Mirrors implements AutoCloseable {
   private void homeFailed(MirrorSet mirrors, String reason) {
     var text = mirrors.home().seat().folder().path() + " has failed: " + reason;
     var why = mirrors.home().hangs() ? Departure.HUNG : Departure.FAILED;
-    if (!mirrors.current().isEmpty()) {
+    if (rosters.isUnrecorded()) {
+      LOG.error("{}; restarting the node", rosters.broken().orElse(reason));
+      leave(mirrors, Departure.FAILED);
+    } else if (!mirrors.current().isEmpty()) {
       LOG.error("{}; restarting the node from a mirror", text);
       leave(mirrors, why);
     } else if (rosters.broken().isPresent()) {
@@ -244,7 +247,7 @@ public final class Mirrors implements AutoCloseable {
     left = true;
     var heirs = mirrors.stop();
     try {
-      if (!heirs.isEmpty()) {
+      if (!heirs.isEmpty() && !rosters.isUnrecorded()) {
         rosters.handOver(heirs, why != Departure.DRAINED);
       }
     } catch (IOException failed) {

@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The rosters on a node's locked drives. Each change is durable on all drives that the last roster
- * names when its method returns: a drive that does not take it is left out of the next one. Safe
- * for use by several threads; changes block for a limited time.
+ * names, and in the host folder, when its method returns: a drive that does not take it is left out
+ * of the next one. Safe for use by several threads; changes block for a limited time.
  */
 final class Rosters implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Rosters.class);
@@ -48,6 +48,7 @@ final class Rosters implements AutoCloseable {
     }
   }
 
+  private final HostRoster host;
   private final DriveTimeouts timeouts;
   private final Map<Path, DriveThread> threads = new ConcurrentHashMap<>();
   private final Map<String, Seat> seats = new LinkedHashMap<>();
@@ -55,12 +56,18 @@ final class Rosters implements AutoCloseable {
   private volatile Optional<Roster> roster;
   private volatile Optional<String> broken = Optional.empty();
   private volatile LongSupplier position = () -> 0;
+  private volatile boolean unrecorded;
   private boolean level;
 
   /**
    * @param newest empty for a node that has never had a roster
    */
-  Rosters(Collection<RosterSearch.Found> found, Optional<Roster> newest, DriveTimeouts timeouts) {
+  Rosters(
+      Collection<RosterSearch.Found> found,
+      Optional<Roster> newest,
+      HostRoster host,
+      DriveTimeouts timeouts) {
+    this.host = host;
     this.timeouts = timeouts;
     roster = newest;
     for (var each : found) {
@@ -100,6 +107,11 @@ final class Rosters implements AutoCloseable {
   /** Why the home's drive did not take a roster; no change succeeds after that but a new home. */
   Optional<String> broken() {
     return broken;
+  }
+
+  /** Whether the host folder is to blame for {@link #broken}, and no drive. */
+  boolean isUnrecorded() {
+    return unrecorded;
   }
 
   /** Writes the first roster, to the data folder alone. */
@@ -282,6 +294,11 @@ final class Rosters implements AutoCloseable {
       for (boolean all = false; !all; ) {
         all = writeOnce(current);
       }
+      host.record(roster.orElseThrow());
+    } catch (HostRoster.Unrecorded failed) {
+      unrecorded = true;
+      broken = Optional.of(Reason.of(failed));
+      throw failed;
     } catch (IOException failed) {
       broken = Optional.of("cannot write the roster: " + Reason.of(failed));
       requireWhole();

@@ -1,6 +1,7 @@
 package coffer.node.folder.mirror;
 
 import coffer.kms.stage.Reason;
+import coffer.node.config.HostFolder;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.runtime.Count;
@@ -31,11 +32,16 @@ public final class StoppedMirrors {
    * @param tell receives sentences for the operator
    */
   public static void change(
-      NodeSettings settings, Change change, Consumer<NodeSettings> command, Consumer<String> tell) {
-    try (var home = Home.choose(settings, Set.of())) {
+      NodeSettings settings,
+      HostFolder host,
+      Change change,
+      Consumer<NodeSettings> command,
+      Consumer<String> tell) {
+    try (var home = Home.choose(settings, host, Set.of())) {
       var run = home.run();
       if (run.isEmpty()) {
         command.accept(home.settings());
+        followWithShares(home, tell);
         return;
       }
       var drives = home.drives();
@@ -58,10 +64,15 @@ public final class StoppedMirrors {
         }
         throw failed;
       }
+      followWithShares(home, tell);
       passOn(rosters, mirrors, change, tell);
     } catch (IOException | UncheckedIOException failed) {
       throw new StartException("cannot update the mirrors: " + Reason.of(failed));
     }
+  }
+
+  private static void followWithShares(Home home, Consumer<String> tell) {
+    new StoppedShares(home.configured(), home.settings().data()).follow(tell);
   }
 
   private static void passOn(
@@ -102,8 +113,8 @@ public final class StoppedMirrors {
    * @return the settings with the current folder, if there was one already
    */
   public static Optional<NodeSettings> recover(
-      NodeSettings settings, Consumer<String> tell, Runnable consent) {
-    try (var drives = LockedDrives.of(settings, Set.of(), DriveTimeouts.USUAL)) {
+      NodeSettings settings, HostFolder host, Consumer<String> tell, Runnable consent) {
+    try (var drives = LockedDrives.of(settings, host, Set.of(), DriveTimeouts.USUAL)) {
       var choice = drives.choice();
       if (!(choice.orElse(null) instanceof Choice.Outdated(var reason))) {
         return Optional.of(

@@ -21,11 +21,17 @@
  *       epoch ({@code Rosters}, {@code RosterFile}).
  *   <li>A node starts only from a current folder, and only with half of the drives of the newest
  *       roster that it finds ({@code Choice}). Only an operator can accept less.
- *   <li>Two halves that run in turns can still diverge. Once both histories are known, nothing is
- *       written or deleted until an operator keeps one ({@code Lineage}, {@code HistoryGuard}).
+ *   <li>The host folder has each roster before a write relies on it, and drives that have missed
+ *       one do not start without an operator ({@code HostRoster}, {@code Choice}).
+ *   <li>With a stale host folder, two halves that run in turns can diverge. Once both histories are
+ *       known, nothing is written or deleted until an operator keeps one ({@code Lineage}, {@code
+ *       HistoryGuard}).
  *   <li>Damage is not passed on: tables are verified when they are copied, and a key file that is
  *       lost or changed counts as a failure of the home ({@code HomeWatch}).
  * </ol>
+ *
+ * <p>The drives also hold shares of a generated root key, by which they replace a lost host folder
+ * ({@code KeyShareKeeper}, {@code StoppedShares}).
  *
  * <p>Begin with {@link coffer.node.folder.mirror.Home} for the start, and {@link
  * coffer.node.folder.mirror.Mirrors} for the running node.

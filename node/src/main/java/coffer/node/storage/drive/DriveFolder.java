@@ -26,11 +26,19 @@ record DriveFolder(Path path, boolean isData) {
 
   /**
    * The files that a folder may contain and still count as empty: those of a new file system, those
-   * of mirrors, and those that a crash during an adoption leaves behind.
+   * of mirrors and shares, and those that a crash during an adoption leaves behind.
    */
   private static final Set<String> NO_CONTENT =
       Set.of(
-          "lost+found", "mirror", "roster", "roster.lock", "fork", "fork.partial", LOCK, PARTIAL);
+          "lost+found",
+          "key-share",
+          "mirror",
+          "roster",
+          "roster.lock",
+          "fork",
+          "fork.partial",
+          LOCK,
+          PARTIAL);
 
   Path chunks() {
     return path.resolve("chunks");

@@ -29,12 +29,14 @@ final class HistoriesTest extends MirrorsFixture {
     try (var store = MirroredStore.create(root(), 2)) {
       store.put("a");
       copy(drive(0), temporary.resolve("snapshot"));
+      saveHost();
       store.put("newer");
       // As after a crash, the mirror's roster knows nothing of that write.
       copy(drive(1).resolve("roster"), temporary.resolve("roster"));
     }
     copy(temporary.resolve("roster"), drive(1).resolve("roster"));
     copy(temporary.resolve("snapshot"), drive(0));
+    putHostBack();
     unmount(1);
   }
 
@@ -56,12 +58,14 @@ final class HistoriesTest extends MirrorsFixture {
             .map(line -> line.replaceAll("\\D", ""))
             .toList());
     assertThrows(
-        StartException.class, () -> Histories.keep(settings(2), drive(7), told::add, () -> {}));
-    Histories.keep(settings(2), drive(1), told::add, () -> {});
+        StartException.class,
+        () -> Histories.keep(settings(2), host(), drive(7), told::add, () -> {}));
+    Histories.keep(settings(2), host(), drive(1), told::add, () -> {});
 
     assertFalse(Histories.show(settings(2), told::add));
     assertThrows(
-        StartException.class, () -> Histories.keep(settings(2), drive(0), told::add, () -> {}));
+        StartException.class,
+        () -> Histories.keep(settings(2), host(), drive(0), told::add, () -> {}));
     try (var store = open(2)) {
       assertTrue(store.has("newer"));
       assertFalse(store.has("x"));
@@ -93,7 +97,7 @@ final class HistoriesTest extends MirrorsFixture {
     unmount(1);
 
     assertTrue(refusal(2).contains("has found writes on " + drive(1)));
-    Histories.keep(settings(2), drive(0), told::add, () -> {});
+    Histories.keep(settings(2), host(), drive(0), told::add, () -> {});
     try (var store = open(2)) {
       assertTrue(store.has("a"));
     }
@@ -102,16 +106,18 @@ final class HistoriesTest extends MirrorsFixture {
   @Test
   void driveOfAHistoryThatWasGivenUpReturnsAsAnOutdatedOne() throws IOException {
     createWith(4, "a");
+    saveHost();
     unmount(0, 1);
     try (var store = open(4)) {
       store.put("lost");
     }
     mount(0, 1);
     unmount(2, 3);
+    putHostBack();
     open(4).close();
     mount(2);
 
-    Histories.keep(settings(4), drive(1), told::add, () -> {});
+    Histories.keep(settings(4), host(), drive(1), told::add, () -> {});
     mount(3);
 
     try (var store = open(4)) {

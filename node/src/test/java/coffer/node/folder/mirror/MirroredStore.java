@@ -7,6 +7,7 @@ import coffer.node.config.DataFolder;
 import coffer.node.config.HostFolder;
 import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
+import coffer.node.config.StartException;
 import coffer.node.folder.host.HostSecrets;
 import coffer.node.index.checkpoint.MirroredGroup;
 import coffer.node.index.database.IndexRows;
@@ -65,6 +66,10 @@ final class MirroredStore implements AutoCloseable {
     return NodeSettings.of(NodeOptions.parsePlain(words).orElseThrow(), Map.of());
   }
 
+  static HostFolder host(Path root) {
+    return HostFolder.at(root.resolveSibling("host"));
+  }
+
   static MirroredStore create(Path root, int count) throws IOException {
     for (int drive = 0; drive < count; drive++) {
       Files.createDirectories(root.resolve("d" + drive).resolve("chunks"));
@@ -75,11 +80,17 @@ final class MirroredStore implements AutoCloseable {
   /** Drives whose folders do not exist are out of service. */
   MirroredStore(NodeSettings settings) {
     this.settings = settings;
-    home = Home.choose(settings, Set.of(), TIMEOUTS);
+    var host = host(settings.data().resolveSibling(""));
+    home = Home.choose(settings, host, Set.of(), TIMEOUTS);
     folder = DataFolder.open(path(), settings.zone());
-    var host = HostFolder.at(settings.data().getParent().resolveSibling("host"));
     new HostSecrets(host, settings, folder).openKey().close();
-    home.begin(true);
+    try {
+      home.begin(true);
+    } catch (StartException refused) {
+      folder.close();
+      home.close();
+      throw refused;
+    }
     region = new IndexRows(path().resolve("index/region"));
     zone = new IndexRows(path().resolve("index/zone"));
     var groups = Map.of("region", region, "zone", zone);
@@ -158,11 +169,16 @@ final class MirroredStore implements AutoCloseable {
     }
   }
 
-  /** Leaves the files below {@code root} as a kill of the idle process would. */
+  /**
+   * Leaves the files below {@code root} and in the host folder as a kill of the idle process would.
+   */
   void kill(Path root) throws IOException {
     var image = root.resolveSibling("image");
+    var hostImage = root.resolveSibling("host-image");
     copy(root, image);
+    copy(host(root).path(), hostImage);
     close();
+    copy(hostImage, host(root).path());
     Folders.delete(root);
     Files.move(image, root);
   }

@@ -2,6 +2,7 @@ package coffer.node.folder.mirror;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import coffer.node.config.HostFolder;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import java.io.IOException;
@@ -30,6 +31,19 @@ abstract class MirrorsFixture {
     return MirroredStore.settings(root(), drives);
   }
 
+  HostFolder host() {
+    return MirroredStore.host(root());
+  }
+
+  /** Backs the host folder up, for {@link #putHostBack} to make it a stale one. */
+  void saveHost() throws IOException {
+    MirroredStore.copy(host().path(), temporary.resolve("saved-host"));
+  }
+
+  void putHostBack() throws IOException {
+    MirroredStore.copy(temporary.resolve("saved-host"), host().path());
+  }
+
   MirroredStore open(int drives) {
     return new MirroredStore(settings(drives));
   }
@@ -54,7 +68,7 @@ abstract class MirrorsFixture {
 
   String refusal(int drives) {
     return String.valueOf(
-        assertThrows(StartException.class, () -> Home.choose(settings(drives), Set.of()))
+        assertThrows(StartException.class, () -> Home.choose(settings(drives), host(), Set.of()))
             .getMessage());
   }
 }
