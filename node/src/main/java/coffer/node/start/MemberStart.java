@@ -9,6 +9,7 @@ import coffer.node.cluster.join.RootKeyShare;
 import coffer.node.cluster.recover.Fence;
 import coffer.node.cluster.recover.FenceWatch;
 import coffer.node.cluster.recover.KeyErasure;
+import coffer.node.cluster.recover.KeyWitness;
 import coffer.node.cluster.recover.RecoveryHandler;
 import coffer.node.cluster.recover.RemovalNotices;
 import coffer.node.cluster.rotation.RotationWatch;
@@ -100,6 +101,8 @@ final class MemberStart {
     stopWith.accept("rotation of the root key", rotation);
     rotation.start(index, restart);
     var server = peering.server();
+    var rootKeys = opened.rootKey().all().stream().map(RootKey::fingerprint).toList();
+    server.registerUnauthenticated(KeyWitness.PATH, new KeyWitness(fence, rootKeys));
     server.register(
         Fence.PATH,
         new RemovalNotices(
@@ -108,7 +111,7 @@ final class MemberStart {
             index::lacksMember,
             () -> index.replicas().getFirst().rows().applied().index(),
             server::hasRefused,
-            opened.rootKey().all().stream().map(RootKey::fingerprint).toList()));
+            rootKeys));
     server.register(
         RecoveryHandler.PATH,
         new RecoveryHandler(index, Part.LOG.in(folder.path()), fence, restart));

@@ -195,6 +195,9 @@ public final class Node implements AutoCloseable {
       } catch (RuntimeException failed) {
         node.drain.hurry();
         node.close();
+        if (node.several) {
+          FencedFolder.eraseSecrets(node.configuration);
+        }
         if (node.memberDisk.filter(disk -> disk.awaitAfter(failed, giveUp)).isPresent()) {
           continue;
         }

@@ -11,6 +11,7 @@ import coffer.node.config.DataFolder;
 import coffer.node.config.MirrorPaths;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.SecretLinks;
+import coffer.node.config.StartException;
 import coffer.node.folder.mirror.StoppedShares;
 import coffer.node.runtime.Folders;
 import java.io.IOException;
@@ -35,6 +36,9 @@ record HostKey(HostPlace place, NodeSettings configured, DataFolder folder) {
 
   /** The key in use, and those that it has replaced. */
   private static final String FILES = "root-key(\\.[0-9a-f]{16})?";
+
+  /** An empty file, which says why the key is gone. */
+  static final String REMOVED = "removed";
 
   Path link() {
     return folder.path().resolve(SecretLinks.KEY);
@@ -72,16 +76,32 @@ record HostKey(HostPlace place, NodeSettings configured, DataFolder folder) {
       }
       return;
     }
-    var found =
-        search(linked)
-            .or(this::rebuild)
-            .or(() -> fromCluster.get().filter(key -> GeneratedKeyFile.opens(key, folder.path())));
+    var found = search(linked);
+    if (found.isEmpty()) {
+      requireNotRemoved();
+      found =
+          rebuild()
+              .or(
+                  () ->
+                      fromCluster.get().filter(key -> GeneratedKeyFile.opens(key, folder.path())));
+    }
     if (found.isPresent()) {
       try (var key = found.get()) {
         take(key);
       }
     } else if (!Files.exists(link())) {
       throw missing(linked);
+    }
+  }
+
+  /** The old data folder of a replaced node has no key with which to learn that from the others. */
+  private void requireNotRemoved() {
+    if (place.of(folder.nodeId()).stream().anyMatch(at -> Files.exists(at.resolve(REMOVED)))) {
+      throw new StartException(
+          ("this node is fenced: it was removed from its cluster or replaced, and %s was erased."
+                  + " If all nodes were put back to a time before that, copy the key of another"
+                  + " node to that file")
+              .formatted(file().path()));
     }
   }
 
@@ -167,6 +187,7 @@ record HostKey(HostPlace place, NodeSettings configured, DataFolder folder) {
   void take(RootKey key) throws IOException {
     place.claim();
     file().write(key);
+    Files.deleteIfExists(place.path().resolve(REMOVED));
     clear(folder.path(), key);
   }
 

@@ -1,5 +1,6 @@
 package coffer.node.folder.host;
 
+import coffer.kms.durable.DurableFile;
 import coffer.kms.rootkey.PrivateFile;
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.rootkey.RootKeyMove;
@@ -390,5 +391,8 @@ public final class HostSecrets {
   private void erase(Path within, RootKey rootKey) throws IOException {
     HostKey.erase(within, rootKey, configured.rootKey());
     PrivateFile.erase(RootCredentials.file(within));
+    if (Files.isDirectory(within) && Files.notExists(within.resolve(HostKey.REMOVED))) {
+      DurableFile.replace(within.resolve(HostKey.REMOVED), new byte[0]);
+    }
   }
 }

@@ -323,6 +323,26 @@ final class HostSecretsTest {
   }
 
   @Test
+  void successorErasesWhatItsPredecessorHasLeftOnceThatIsGone() throws IOException {
+    var old = start(data);
+    var key = keyOf(data);
+    var id = DataFolder.openUnlocked(data).nodeId();
+    var successor = root.resolve("successor");
+    DataFolder.open(successor, "zone1-az1", Optional.of(DataFolder.clusterIdOf(data))).close();
+    for (var name : List.of("root-key", "root-key.check")) {
+      Files.copy(data.resolve(name), successor.resolve(name));
+    }
+    start(successor, (secrets, opened) -> secrets.eraseOf(id, opened));
+    assertEquals(old, start(data));
+
+    var away = Files.move(data, root.resolve("away"));
+    assertOnlyOnHost(successor, start(successor, (secrets, opened) -> secrets.eraseOf(id, opened)));
+    assertEquals(key, keyOf(successor));
+    var refusal = assertThrows(StartException.class, () -> start(away)).getMessage();
+    assertTrue(refusal.contains("is fenced"), refusal);
+  }
+
+  @Test
   void noKeyIsGeneratedWithoutAUsableHostFolder() {
     for (var wrong :
         List.of(HostFolder.at(data.resolve("host")), new HostFolder(Optional.empty(), false))) {

@@ -1,0 +1,38 @@
+package coffer.node.cluster.recover;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import coffer.node.config.DataFolder;
+import coffer.node.peer.PeerHandler.Answer;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class KeyWitnessTest {
+  @TempDir Path data;
+
+  private static boolean confirms(KeyWitness witness, String body) {
+    var answer =
+        witness.handle(InetAddress.getLoopbackAddress(), body.getBytes(StandardCharsets.UTF_8));
+    return answer.toCompletableFuture().join() instanceof Answer.Whole;
+  }
+
+  @Test
+  void onlyAMemberWithTheKeyConfirmsAndOnlyToAFencedNode() {
+    try (var folder = DataFolder.open(data, "zone1-az1")) {
+      var fence = new Fence(folder);
+      fence.add(List.of("lost"));
+      var witness = new KeyWitness(fence, List.of("present", "earlier"));
+      assertTrue(confirms(witness, "lost present") && confirms(witness, "lost earlier"));
+      for (var body : List.of("lost later", "member present", "lost", "", "lost present x")) {
+        assertFalse(confirms(witness, body), body);
+      }
+      fence.add(List.of(folder.nodeId()));
+      assertFalse(confirms(witness, "lost present"));
+    }
+  }
+}
