@@ -66,7 +66,9 @@ final class RecoveryIT {
       readAll(cluster, 3);
 
       var old = cluster.data(1, 2).toString();
+      var key = cluster.data(1, 2).resolve("root-key").toRealPath();
       assertSays(Coffer.launch("serve", "--data", old, "--port", "0"), "fenced", "exit 1");
+      assertFalse(Files.exists(key));
       // It remembers, also while nobody could tell it.
       cluster.stop(1, 3);
       assertSays(Coffer.launch("serve", "--data", old, "--port", "0"), "fenced", "exit 1");

@@ -141,10 +141,10 @@ export async function readiness() {
   });
 }
 
-/** Whether the node keeps its root key unprotected in the data folder. Fails with ServiceError. */
+/** Whether a disk of the node has both data and the root key or the root credentials. Fails with ServiceError. */
 export async function isRootKeyBesideData() {
   const metrics = await (await answer('/-/metrics')).text();
-  return /^coffer_root_key_info\{[^}]*source="generated-file"/m.test(metrics);
+  return /^coffer_health_condition\{[^}]*condition="SECRETS_ON_DRIVE"[^}]*\} [1-9]/m.test(metrics);
 }
 
 /**

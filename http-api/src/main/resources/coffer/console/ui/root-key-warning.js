@@ -1,4 +1,4 @@
-/** Tells the operator that encryption does not protect a copied disk while the root key lies on it. */
+/** Tells the operator that encryption does not protect a copied disk while the host folder lies on it. */
 
 import {html, nothing} from 'lit';
 import {allowedActions} from '../api/admin.js';
@@ -29,10 +29,10 @@ class RootKeyWarning extends PageElement {
     return this.hidden
       ? nothing
       : warningBox(
-          html`<p><strong>The root key lies beside the data.</strong></p>
+          html`<p><strong>Root secrets lie beside the data.</strong></p>
             <p>
-              It is the file <code>root-key</code> in this node’s data folder, so anyone who copies that folder can decrypt the
-              objects. Before you store real data, move the key with <code>coffer root-key move</code>.
+              This node has its root key or its root credentials on the same disk as its data, so whoever gets that disk can read the
+              objects. Before you store real data, put its host folder on another disk.
               ${manualLink('docs/operate/root-key.md', 'Read about the root key')}
             </p>`,
         );

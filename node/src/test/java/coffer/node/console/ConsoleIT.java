@@ -385,6 +385,7 @@ final class ConsoleIT {
             route.resume();
           }
         });
+    ViewerSteps.reportSecretsOnDrive(page, 2);
     try {
       browser.open("buckets");
       browser.heading("No buckets yet").waitFor();

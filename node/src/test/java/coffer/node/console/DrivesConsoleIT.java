@@ -31,7 +31,7 @@ final class DrivesConsoleIT {
       browser.signIn();
       steps.seeRedundancy();
       viewers.seeNoLinkWithoutManual();
-      viewers.seeRootKeyWarningOnlyForGeneratedFile();
+      viewers.seeRootKeyWarningOnlyForASharedDisk();
       viewers.seeWhichDriveIsSlow();
       viewers.hearThatHealthIsUnknown();
       viewers.beBehindProxy();

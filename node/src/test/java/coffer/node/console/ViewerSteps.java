@@ -1,5 +1,6 @@
 package coffer.node.console;
 
+import com.microsoft.playwright.Page;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.microsoft.playwright.Route;
@@ -9,7 +10,7 @@ import java.util.Objects;
 
 /** What different people see of the health of a node whose status needs a signature. */
 record ViewerSteps(ConsoleBrowser browser) {
-  static final String ROOT_KEY_WARNING = "The root key lies beside the data.";
+  static final String ROOT_KEY_WARNING = "Root secrets lie beside the data.";
 
   private static final String STATUS = "**/-/status";
 
@@ -20,14 +21,19 @@ record ViewerSteps(ConsoleBrowser browser) {
     assertEquals(0, browser.page().locator("a[href^='manual']").count());
   }
 
-  void seeRootKeyWarningOnlyForGeneratedFile() {
+  void seeRootKeyWarningOnlyForASharedDisk() {
     var page = browser.page();
-    assertEquals(true, warnsOfRootKey());
-    var metrics =
-        new Route.FulfillOptions().setBody("coffer_root_key_info{source=\"key-file\"} 1\n");
-    page.route("**/-/metrics", route -> route.fulfill(metrics));
-    assertEquals(false, warnsOfRootKey());
-    page.unrouteAll();
+    for (int secrets = 0; secrets <= 2; secrets++) {
+      reportSecretsOnDrive(page, secrets);
+      assertEquals(secrets > 0, warnsOfRootKey());
+      page.unrouteAll();
+    }
+  }
+
+  /** Whether the test's host folder shares a disk with its data depends on the machine. */
+  static void reportSecretsOnDrive(Page page, int count) {
+    var line = "coffer_health_condition{condition=\"SECRETS_ON_DRIVE\",severity=\"info\"} " + count + "\n";
+    page.route("**/-/metrics", route -> route.fulfill(new Route.FulfillOptions().setBody(line)));
   }
 
   /** Lets a warning of its own finish loading, since its absence cannot be waited for. */

@@ -11,7 +11,7 @@ import java.util.Set;
  */
 record Verdict(long budgetMib) {
   private static final Set<String> TRUE_CONDITIONS =
-      Set.of("OVERLOADED", "NODES_SLOW", "DRIVES_SHARE_FILE_SYSTEM");
+      Set.of("OVERLOADED", "NODES_SLOW", "DRIVES_SHARE_FILE_SYSTEM", "SECRETS_ON_DRIVE");
 
   /** A limit of a figure, which may be reached. */
   record Bound(boolean lower, double value) {
