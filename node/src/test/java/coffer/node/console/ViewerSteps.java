@@ -1,8 +1,8 @@
 package coffer.node.console;
 
-import com.microsoft.playwright.Page;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import java.io.IOException;
 import java.util.List;
@@ -32,7 +32,8 @@ record ViewerSteps(ConsoleBrowser browser) {
 
   /** Whether the test's host folder shares a disk with its data depends on the machine. */
   static void reportSecretsOnDrive(Page page, int count) {
-    var line = "coffer_health_condition{condition=\"SECRETS_ON_DRIVE\",severity=\"info\"} " + count + "\n";
+    var line =
+        "coffer_health_condition{condition=\"SECRETS_ON_DRIVE\",severity=\"info\"} " + count + "\n";
     page.route("**/-/metrics", route -> route.fulfill(new Route.FulfillOptions().setBody(line)));
   }
 
