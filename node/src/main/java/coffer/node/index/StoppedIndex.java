@@ -44,6 +44,9 @@ public final class StoppedIndex {
   private final BindingKey key;
   private final BoundRows bound;
 
+  /** Also those that have a log but no rows. */
+  private final List<String> groups;
+
   /** The folders by group; none before the first start. */
   private final Map<String, Path> folders = new LinkedHashMap<>();
 
@@ -52,6 +55,7 @@ public final class StoppedIndex {
     bound = new BoundRows(Optional.of(key));
     raft = data.resolve("raft");
     folders.putAll(folders(data, zone));
+    groups = List.copyOf(folders.keySet());
     folders.values().removeIf(folder -> Files.notExists(folder.resolve("CURRENT")));
   }
 
@@ -226,7 +230,7 @@ public final class StoppedIndex {
    * applied} them all.
    */
   public void rewrapLog() throws IOException {
-    for (var group : folders.keySet()) {
+    for (var group : groups) {
       var cipher = bound.entryCipher(group);
       LogRewrite.run(raft, group, entry -> cipher.rewritten(entry, this::rewrapped));
     }

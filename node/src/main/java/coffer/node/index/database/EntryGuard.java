@@ -25,6 +25,7 @@ import org.rocksdb.RocksDBException;
 public final class EntryGuard {
   private static final byte[] MARK_KEY = {RowKeys.PROOF};
   private static final byte[] MARK = {2};
+  private static final long NEVER = Long.MAX_VALUE;
 
   /** What the other nodes of the cluster can read. */
   public enum Readers {
@@ -44,7 +45,10 @@ public final class EntryGuard {
   private volatile Supplier<Readers> readers = () -> Readers.PLAIN;
   private volatile boolean linked;
   private volatile boolean replaying;
-  private volatile boolean marked;
+
+  /** An index at which the rows had the mark. */
+  private volatile long markedAt = NEVER;
+
   private volatile @Nullable Proposed proposed;
 
   EntryGuard() {}
@@ -66,28 +70,32 @@ public final class EntryGuard {
     replaying = false;
   }
 
-  /** Reads the mark from rows that were just opened. */
-  void load(RocksDB rocks, RowGuard guard) {
+  /** Reads the mark from rows that were just opened, and have the entries up to an index. */
+  void load(RocksDB rocks, RowGuard guard, long index) {
     try {
-      marked = guard.value(MARK_KEY, rocks.get(MARK_KEY)).filter(EntryGuard::isMark).isPresent();
+      markedAt = isMark(guard.value(MARK_KEY, rocks.get(MARK_KEY))) ? index : NEVER;
     } catch (RocksDBException | CorruptRowException damaged) {
       // The other rows may be of use, and the next entry of this replica puts the mark again.
-      marked = false;
+      markedAt = NEVER;
     }
   }
 
-  private static boolean isMark(byte[] value) {
-    return Arrays.equals(value, MARK);
+  private static boolean isMark(Optional<byte[]> value) {
+    return value.isPresent() && Arrays.equals(value.get(), MARK);
+  }
+
+  private boolean marked() {
+    return markedAt != NEVER;
   }
 
   /** Whether the form of the next entry is known, so that a leader may propose one. */
   public boolean mayPropose() {
-    return marked || readers.get() != Readers.UNKNOWN;
+    return marked() || readers.get() != Readers.UNKNOWN;
   }
 
   /** Whether this replica would encrypt, but the group has no encrypted entry yet. */
   public boolean awaitsEncryption() {
-    return !marked && readers.get() == Readers.ENCRYPTED;
+    return !marked() && readers.get() == Readers.ENCRYPTED;
   }
 
   /**
@@ -95,10 +103,10 @@ public final class EntryGuard {
    */
   byte[] encode(RowChanges changes, long applied) {
     var keys = cipher;
-    if (keys == null || (!marked && readers.get() != Readers.ENCRYPTED)) {
+    if (keys == null || (!marked() && readers.get() != Readers.ENCRYPTED)) {
       return changes.encode();
     }
-    var encoded = (marked ? changes : withMark(changes)).encode();
+    var encoded = (marked() ? changes : withMark(changes)).encode();
     var entry = keys.seal(encoded, linked ? applied : EntryCipher.UNLINKED);
     proposed = new Proposed(entry, encoded);
     return entry;
@@ -116,12 +124,13 @@ public final class EntryGuard {
    * @param applied index of the last entry that changed anything
    * @throws ForgedRowException if the store has not written it, or not at this place
    */
-  RowChanges decode(byte[] entry, long applied) {
+  RowChanges decode(byte[] entry, long index, long applied) {
     var keys = cipher;
     if (keys != null && replaying) {
       requireLink(keys, entry, applied);
     }
-    if (marked && isPlain(entry)) {
+    // The rows may just have been replaced by later ones, which include the entry.
+    if (index > markedAt && isPlain(entry)) {
       throw ForgedRowException.entry();
     }
     var own = proposed;
@@ -135,15 +144,10 @@ public final class EntryGuard {
     return cipher != null && !EntryCipher.isEncrypted(entry);
   }
 
-  /** Notes changes that are in the rows now. */
-  void applied(RowChanges changes) {
-    if (!marked) {
-      marked =
-          changes
-              .rows()
-              .getOrDefault(MARK_KEY, Optional.empty())
-              .filter(EntryGuard::isMark)
-              .isPresent();
+  /** Notes that the rows have the changes of the entry at an index. */
+  void applied(long index, RowChanges changes) {
+    if (!marked() && isMark(changes.rows().getOrDefault(MARK_KEY, Optional.empty()))) {
+      markedAt = index;
     }
   }
 

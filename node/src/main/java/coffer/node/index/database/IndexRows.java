@@ -123,7 +123,7 @@ public final class IndexRows implements LogApplier, AutoCloseable {
       var position = storedPosition(use.rocks());
       counters.load(use.rocks(), position);
       list.load(use.rocks(), position);
-      entryGuard.load(use.rocks(), guard);
+      entryGuard.load(use.rocks(), guard, position.index());
       return position;
     } catch (RocksDBException | CorruptRowException unread) {
       database.close();
@@ -239,7 +239,7 @@ public final class IndexRows implements LogApplier, AutoCloseable {
     if (entry.length == 0) {
       return;
     }
-    var changes = entryGuard.decode(entry, applied.index());
+    var changes = entryGuard.decode(entry, at.index(), applied.index());
     while (!write(at, changes)) {
       // Wait for the replacement of the rows, which may already include the entry.
       health.awaitWhole();
@@ -265,7 +265,7 @@ public final class IndexRows implements LogApplier, AutoCloseable {
     }
     if (at.index() > applied.index()) {
       entries.write(rocks, applied.index(), at, changes);
-      entryGuard.applied(changes);
+      entryGuard.applied(at.index(), changes);
       applied = at;
       vitalRows.applied(changes);
     }

@@ -87,7 +87,7 @@ public final class RowKeys {
 
   private static final byte NULL_VERSION = 15;
 
-  /** Kind of the one row that proves the last log entry. */
+  /** Kind of the one row that says how log entries are protected. */
   public static final byte PROOF = 16;
 
   /** Kind of the rows of outboxes. */

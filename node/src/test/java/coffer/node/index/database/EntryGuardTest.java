@@ -160,6 +160,7 @@ final class EntryGuardTest {
     try (var restarted = replica("behind", CIPHER, Readers.UNKNOWN)) {
       assertTrue(restarted.entryGuard().mayPropose());
       assertFalse(shows(write(restarted, 4)));
+      restarted.apply(new LogPosition(1, 2), change(1).encode());
       assertThrows(ForgedRowException.class, () -> apply(restarted, change(5).encode()));
     }
   }
