@@ -27,7 +27,7 @@ final class LeakProof implements AutoCloseable {
   private final StoreReader leaked;
 
   /**
-   * Fills the store, and gives the reader its root key and a backup.
+   * Fills the store, and gives the reader its root key, a backup and a look at the drives.
    *
    * @param folders all data folders and drives
    */
@@ -42,6 +42,8 @@ final class LeakProof implements AutoCloseable {
     run("backup", "--to=" + backup);
     leaked = readerWithCurrentKey();
     leaked.readBackup(backup);
+    // After the rotation, the old key opens no log entry.
+    leaked.read(folders);
   }
 
   /** Call after the root key was rotated on every node. */
