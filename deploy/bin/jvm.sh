@@ -2,6 +2,8 @@
 # checkout, and in node/ of an unpacked archive.
 # The bash of macOS takes an empty array for an unset variable, which is why some arrays are expanded as ${name[@]+"${name[@]}"}.
 config=
+# Defaults that a package sets.
+package_options=()
 if [[ -d "$root/deploy" ]]; then
   node_files=$root/node/target data=$root/data lab_files=$root/deploy/lab/target manual=$root/target/manual
 else
@@ -9,6 +11,12 @@ else
   node_files=$root/node data=data lab_files=$root/node/lab manual=$root/manual
   [[ ! -r "$node_files/data-folder" ]] || data=$(< "$node_files/data-folder")
   [[ ! -r "$node_files/config-file" ]] || config=$(< "$node_files/config-file")
+  # A user who may not enter the package's host folder keeps the usual one.
+  if [[ -r "$node_files/host-folder" && -x "$(< "$node_files/host-folder")" ]]; then
+    package_options+=("-Dcoffer.host-folder=$(< "$node_files/host-folder")")
+  fi
+  [[ ! -r "$node_files/package-key" ]] || package_options+=("-Dcoffer.package-key=$(< "$node_files/package-key")")
+  [[ ! -d "$root/container" ]] || package_options+=(-Dcoffer.container=true)
 fi
 
 # The last that a build makes.
@@ -186,6 +194,7 @@ add_s3_client() {
 # start_jvm ARGUMENT...: becomes the JVM in java_home, which runs the command that the arguments are.
 start_jvm() {
   size_jvm "${1:-}"
+  jvm_options+=(${package_options[@]+"${package_options[@]}"})
   [[ "${1:-}" =~ ^(serve|cluster)$ ]] || jvm_options+=(${command_options[@]+"${command_options[@]}"})
   [[ ! -e "$cache" ]] || jvm_options+=(-XX:AOTCache="$cache" -Xlog:aot*=off,cds*=off)
   [[ ! -d "$native" ]] || jvm_options+=("-Djava.library.path=$native")
