@@ -30,19 +30,20 @@ services:
     command: [member, --cluster-host, zone1, --zone, zone1-az1]
     environment: { <<: *environment, FOUNDER: zone1, JOIN_ADDRESS: "zone2:7350" }
     ports: ["127.0.0.1:9000:9000"]
-    volumes: ["zone1:/data", "join:/join"]
+    volumes: ["zone1:/data", "zone1-keys:/keys", "join:/join"]
   zone2:
     <<: *node
     command: [member, --cluster-host, zone2, --zone, zone2-az1]
     environment: { <<: *environment, JOIN_ADDRESS: "zone1:7350" }
     ports: ["127.0.0.1:9001:9000"]
-    volumes: ["zone2:/data", "join:/join:ro"]
+    volumes: ["zone2:/data", "zone2-keys:/keys", "join:/join:ro"]
   zone3:
     <<: *node
     command: [member, --cluster-host, zone3, --zone, zone3-az1]
     environment: { <<: *environment, JOIN_ADDRESS: "zone1:7350" }
     ports: ["127.0.0.1:9002:9000"]
-    volumes: ["zone3:/data", "join:/join:ro"]
+    volumes: ["zone3:/data", "zone3-keys:/keys", "join:/join:ro"]
 
 # "join" has the id of the cluster: while it exists, a node with an empty volume founds no other.
-volumes: { zone1: , zone2: , zone3: , join:  }
+# Those that end in "-keys" have the root key, without which neither the data nor a backup can be read.
+volumes: { zone1: , zone2: , zone3: , zone1-keys: , zone2-keys: , zone3-keys: , join:  }

@@ -43,6 +43,19 @@ final class ContainerStartTest {
   }
 
   @Test
+  void founderTakesTheKeysOfABackupOnlyForANewCluster() throws Exception {
+    variables = Map.of("RESTORE_FROM", "s3://safe");
+    assertEquals(
+        List.of("restore --from s3://safe --keys-only", "init", "serve --host 0.0.0.0"),
+        start(0, "member"));
+
+    Files.delete(root.resolve("calls"));
+    Files.delete(root.resolve("data/node/identity"));
+    write("store/cluster", "OLD");
+    assertEquals(List.of("init --cluster-id OLD"), start(1, "member"));
+  }
+
+  @Test
   void founderWithAnEmptyVolumeFoundsNoSecondCluster() throws Exception {
     write("store/cluster", "OLD");
     assertEquals(List.of("init --cluster-id OLD"), start(1, "member"));

@@ -2,6 +2,7 @@ package coffer.node.config;
 
 import coffer.kms.durable.DurableFile;
 import coffer.kms.durable.ProcessUser;
+import coffer.kms.rootkey.RootKeySource;
 import coffer.kms.stage.Reason;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -128,7 +129,8 @@ public record HostFolder(Optional<Path> location, boolean isNamed) {
   }
 
   /**
-   * @throws StartException if this folder is within the data folder or a drive, also through links
+   * @throws StartException if this folder is within the data folder or a drive, also through links,
+   *     or if a generated key would end with its container
    */
   public void requireApartFrom(NodeSettings settings) {
     var host = resolved(path());
@@ -140,6 +142,10 @@ public record HostFolder(Optional<Path> location, boolean isNamed) {
       throw new StartException(
           "the host folder %s is within %s, and would leave the machine with that drive: %s"
               .formatted(path(), holder.get(), WAY_OUT));
+    }
+    if (settings.rootKey() instanceof RootKeySource.GeneratedFile) {
+      var drives = Stream.concat(Stream.of(settings.data()), settings.drives().stream());
+      ContainerVolumes.requireOfThisProcess(path(), drives.toList(), "the root key");
     }
   }
 

@@ -1,0 +1,135 @@
+package coffer.node.config;
+
+import coffer.kms.stage.Reason;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The mount table of a container, which tells whether a folder outlives the container. */
+final class ContainerVolumes {
+  /** The image sets this property. */
+  private static final String IN_CONTAINER = "coffer.container";
+
+  private static final Path TABLE = Path.of("/proc/self/mountinfo");
+  private static final Pattern ESCAPE = Pattern.compile("\\\\([0-7]{3})");
+
+  /** As Docker and Podman name them, and as containerd and CRI-O do for an image's VOLUME. */
+  private static final Pattern ANONYMOUS =
+      Pattern.compile("/[0-9a-f]{64}/(_data|volumes/[^/]+|userdata/mounts)(/|$)");
+
+  private static final String WAY_OUT =
+      """
+      Give the container a second volume with a name, or a folder of the machine, at /keys:
+        docker run -v coffer:/data -v coffer-keys:/keys coffer
+      An existing store keeps its data, and moves its key there. With COFFER_ROOT_PASSPHRASE, or a \
+      secret as root-key-file, a new store needs no such volume\
+      """;
+
+  /**
+   * @param root the folder of the file system that is mounted
+   * @param point where it is mounted
+   */
+  private record Mount(String device, Path root, Path point, String type) {
+    /** Parses a line as proc_pid_mountinfo(5) describes it. */
+    static Mount of(String line) {
+      var fields = List.of(line.split(" "));
+      var type = fields.get(fields.indexOf("-") + 1);
+      return new Mount(fields.get(2), path(fields.get(3)), path(fields.get(4)), type);
+    }
+
+    private static Path path(String field) {
+      return Path.of(
+          ESCAPE
+              .matcher(field)
+              .replaceAll(code -> "\\" + Character.toString(Integer.parseInt(code.group(1), 8))));
+    }
+
+    /** What makes it end with the container or its pod, if anything does. */
+    Optional<String> transience() {
+      if (point.getParent() == null) {
+        return Optional.of("on no volume");
+      }
+      if (type.equals("tmpfs") || type.equals("ramfs")) {
+        return Optional.of("only in memory");
+      }
+      if (root.toString().contains("/kubernetes.io~empty-dir/")) {
+        return Optional.of("on an emptyDir");
+      }
+      return ANONYMOUS.matcher(root.toString()).find()
+          ? Optional.of("on a volume without a name")
+          : Optional.empty();
+    }
+
+    /** Whether whoever has this volume has the other one too. */
+    boolean includes(Mount other) {
+      return device.equals(other.device) && other.root.startsWith(root);
+    }
+  }
+
+  private final List<Mount> mounts;
+
+  ContainerVolumes(List<String> table) {
+    mounts = table.stream().map(Mount::of).toList();
+  }
+
+  /** Does as {@link #requireLasting}, if this process runs in Coffer's image. */
+  static void requireOfThisProcess(Path host, List<Path> drives, String content) {
+    if (Boolean.getBoolean(IN_CONTAINER)) {
+      new ContainerVolumes(table())
+          .requireLasting(
+              HostFolder.resolved(host),
+              drives.stream().map(HostFolder::resolved).toList(),
+              content);
+    }
+  }
+
+  private static List<String> table() {
+    try {
+      // The JVM of the image has no locale, and then takes only ASCII for paths.
+      return Files.readString(TABLE, StandardCharsets.ISO_8859_1)
+          .replaceAll("\\P{ASCII}", "_")
+          .lines()
+          .toList();
+    } catch (IOException failed) {
+      throw new StartException(
+          "cannot tell whether the host folder outlives the container: " + Reason.of(failed));
+    }
+  }
+
+  /**
+   * All paths are absolute, and without links.
+   *
+   * @param content what the host folder must keep, for the message
+   * @throws StartException unless the host folder is on a lasting volume that has no drive
+   */
+  void requireLasting(Path host, List<Path> drives, String content) {
+    var volume = mountOf(host);
+    var transience = volume.transience();
+    if (transience.isPresent()) {
+      throw new StartException(
+          "%s would end with this container, since the host folder %s is %s. %s"
+              .formatted(content, host, transience.get(), WAY_OUT));
+    }
+    for (var drive : drives) {
+      if (mountOf(drive).includes(volume)) {
+        throw new StartException(
+            "the host folder %s is on the same volume as %s, and would leave the machine with it. %s"
+                .formatted(host, drive, WAY_OUT));
+      }
+    }
+  }
+
+  /** Of several mounts at one point, the last hides the others. */
+  private Mount mountOf(Path folder) {
+    return mounts.reversed().stream()
+        .filter(mount -> folder.startsWith(mount.point()))
+        .max(Comparator.comparingInt(mount -> mount.point().getNameCount()))
+        // The table of a process in a chroot may lack its root.
+        .orElseGet(() -> new Mount("", Path.of("/"), Path.of("/"), ""));
+  }
+}
