@@ -15,8 +15,8 @@ nodesPerZone: 1                  # three, to survive the loss of a node within i
 # Allows directory buckets in a zone with one node, which holds their only copy.
 singleNodeZones: false
 
-# Secret with access-key-id, secret-access-key and passphrase, made before the installation. Without the passphrase
-# nothing can be read again.
+# Secret with access-key-id, secret-access-key and passphrase, made before the installation. Keep a copy: without the
+# passphrase, which needs 16 characters or more, neither the volumes nor a backup can be read again.
 rootSecret: coffer-root
 # The former rootSecret, while the root key is rotated: each pod then changes to the passphrase and the root-key in rootSecret
 # before it starts. See docs/operate/leaks.md.
@@ -72,6 +72,9 @@ backup:
   secret: ""                     # a Secret with AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and, unless on AWS, AWS_ENDPOINT_URL
   schedule: "0 2 * * *"
   keep: 30
+  # For a new installation that is to be restored from these backups: it takes their keys, declares nothing, and makes no
+  # backups. See docs/operate/backup.md.
+  restore: false
 
 service:
   type: ClusterIP

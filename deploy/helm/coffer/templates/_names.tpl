@@ -21,6 +21,10 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 {{ .Values.monitoringSecret | default (printf "%s-monitoring" (include "coffer.name" .)) }}
 {{- end }}
 
+{{- define "coffer.restoring" -}}
+{{- if (.Values.backup | default dict).restore }}true{{ end }}
+{{- end }}
+
 {{- define "coffer.config" -}}
 monitoring.token-file = /monitoring/token
 {{- if eq (include "coffer.scheme" .) "http" }}
@@ -28,7 +32,7 @@ tls = false
 {{- end }}
 {{ .Values.config }}
 {{- range $setting, $declared := dict "buckets" .Values.buckets "kms-keys" .Values.kmsKeys "queues" .Values.queues }}
-{{- with $declared }}
+{{- with and (not (include "coffer.restoring" $)) $declared }}
 {{ printf "%s = ${?%s} %s" $setting $setting (toPrettyJson .) }}
 {{- end }}
 {{- end }}

@@ -1,8 +1,8 @@
 {{- /* Values from an earlier chart, as with --reuse-values, have no backup. */}}
 {{- $backup := merge (deepCopy (.Values.backup | default dict)) (dict "schedule" "0 2 * * *" "keep" 30) }}
-{{- if $backup.to }}
-{{- if or (not (hasPrefix "s3://" $backup.to)) (not $backup.secret) (omit $backup "to" "secret" "schedule" "keep") }}
-{{- fail "backup needs to (s3://BUCKET/PREFIX) and secret, and may have schedule and keep" }}
+{{- if or $backup.to $backup.restore }}
+{{- if or (not (hasPrefix "s3://" (toString $backup.to))) (not $backup.secret) (omit $backup "to" "secret" "schedule" "keep" "restore") }}
+{{- fail "backup needs to (s3://BUCKET/PREFIX) and secret, and may have schedule, keep and restore" }}
 {{- end }}
 {{- $pod := printf "%s-%s-0" (include "coffer.name" .) (first .Values.zones).name }}
 apiVersion: batch/v1
@@ -13,6 +13,8 @@ metadata:
     {{- include "coffer.labels" . | nindent 4 }}
 spec:
   schedule: {{ $backup.schedule | quote }}
+  # A backup of the cluster that is still empty would become the newest.
+  suspend: {{ not (not $backup.restore) }}
   concurrencyPolicy: Forbid
   jobTemplate:
     spec:
@@ -55,6 +57,9 @@ spec:
               env:
                 - { name: BACKUP_TO, value: {{ $backup.to | quote }} }
                 - { name: BACKUP_KEEP, value: {{ $backup.keep | quote }} }
+                # With the root key, verify reads the index too, and not only checksums.
+                - name: COFFER_ROOT_PASSPHRASE
+                  valueFrom: { secretKeyRef: { name: {{ .Values.rootSecret }}, key: passphrase } }
               envFrom:
                 - secretRef: { name: {{ $backup.secret | quote }} }
               securityContext:

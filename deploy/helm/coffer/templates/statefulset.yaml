@@ -167,6 +167,11 @@ spec:
             {{- with $.Values.javaOptions }}
             - { name: COFFER_JAVA_OPTS, value: {{ . | quote }} }
             {{- end }}
+          {{- if include "coffer.restoring" $ }}
+            - { name: RESTORE_FROM, value: {{ $.Values.backup.to | quote }} }
+          envFrom:
+            - secretRef: { name: {{ $.Values.backup.secret | quote }} }
+          {{- end }}
           ports:
             - { name: s3, containerPort: 9000 }
             - { name: calls, containerPort: 7350 }
