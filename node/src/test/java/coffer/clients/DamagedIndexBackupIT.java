@@ -30,6 +30,9 @@ final class DamagedIndexBackupIT {
   private static final int OBJECTS = 60;
   private static final byte[] LARGE = Bytes.of(1, 600_000);
 
+  /** In a table: what the key does not share with the one before, its trailer, the value's form. */
+  private static final Pattern ROW_30 = Pattern.compile("(?s)30\\x01.{7}\\xb3");
+
   @TempDir private Path folder;
 
   @Test
@@ -140,9 +143,9 @@ final class DamagedIndexBackupIT {
 
   static void damageRow(Path data) throws IOException {
     for (var table : tables(data)) {
-      int at = Files.readString(table, StandardCharsets.ISO_8859_1).indexOf("label of row30");
-      if (at >= 0) {
-        change(table, at, 100);
+      var row = ROW_30.matcher(Files.readString(table, StandardCharsets.ISO_8859_1));
+      if (row.find()) {
+        change(table, row.end() + 100, 100);
         return;
       }
     }

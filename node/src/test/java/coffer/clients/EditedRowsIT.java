@@ -71,8 +71,8 @@ final class EditedRowsIT {
     put(WHOLE, "versions");
     put(WHOLE, "versions");
     server.stop();
-    try (var rows = new StoredRows(server.data(), "region")) {
-      assertEquals(0, rows.boundAndNot()[1]);
+    try (var rows = new StoredRows(server.data())) {
+      assertEquals(0, rows.unencrypted());
       rows.swap(rows.key(StoredRows.OBJECT, "swapped/1"), rows.key(StoredRows.OBJECT, "swapped/2"));
       var source = rows.key(StoredRows.OBJECT, "source");
       var copy = new String(source, StandardCharsets.ISO_8859_1).replace("source", "copied/1");

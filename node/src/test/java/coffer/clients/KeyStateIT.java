@@ -10,7 +10,6 @@ import coffer.node.cluster.status.StatusPage;
 import coffer.node.runtime.LiveFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -83,6 +82,7 @@ final class KeyStateIT {
   private static List<Path> filesWith(String regex) throws IOException {
     var pattern = Pattern.compile(regex);
     var found = new ArrayList<Path>();
+    var decrypted = new DecryptedFiles(server.data());
     try (var files = LiveFolder.walk(folder.resolve("store"))) {
       // Closing any descriptor of a lock file would release the lock of the embedded node.
       for (var file :
@@ -90,7 +90,7 @@ final class KeyStateIT {
               .filter(Files::isRegularFile)
               .filter(each -> !each.toString().matches("(?i).*lock"))
               .toList()) {
-        if (pattern.matcher(Files.readString(file, StandardCharsets.ISO_8859_1)).find()) {
+        if (pattern.matcher(decrypted.text(file)).find()) {
           found.add(file);
         }
       }

@@ -1,6 +1,5 @@
 package coffer.clients;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -64,10 +63,11 @@ record RotatedFolder(Path data) {
   /** The wrapped secrets in any file but those of objects, as a thief would look for them. */
   Set<String> secrets() throws IOException {
     var found = new HashSet<String>();
+    var decrypted = new DecryptedFiles(data);
     try (var files = LiveFolder.walk(data)) {
       for (var file : files.filter(Files::isRegularFile).toList()) {
         if (!file.startsWith(data.resolve("chunks"))) {
-          var content = new String(LiveFolder.read(file), ISO_8859_1);
+          var content = decrypted.text(file);
           SECRET.matcher(content).results().forEach(secret -> found.add(secret.group(1)));
         }
       }

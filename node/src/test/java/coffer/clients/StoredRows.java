@@ -1,5 +1,8 @@
 package coffer.clients;
 
+import coffer.kms.rootkey.RootKeys;
+import coffer.node.index.IndexBackup;
+import coffer.node.index.row.RowBinding;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -17,12 +20,15 @@ final class StoredRows implements AutoCloseable {
 
   private final Options options = new Options();
   private final RocksDB rocks;
+  private final RowBinding binding;
 
-  /**
-   * @param group {@code region} or {@code zone}
-   */
-  StoredRows(Path data, String group) throws RocksDBException {
-    rocks = RocksDB.open(options, data.resolve("index").resolve(group).toString());
+  /** Opens the group {@code region} of a folder with a generated root key. */
+  StoredRows(Path data) throws RocksDBException {
+    try (var rootKey = RootKeys.open(new RotatedFolder(data).settings().rootKey(), data)) {
+      binding =
+          new RowBinding(rootKey.derive(IndexBackup.rowKeyPurpose("region"), RowBinding.KEY_BYTES));
+    }
+    rocks = RocksDB.open(options, data.resolve("index/region").toString());
   }
 
   /** The key of the first row of a kind whose key has that text in it. */
@@ -53,30 +59,34 @@ final class StoredRows implements AutoCloseable {
     put(other, first);
   }
 
-  /** Puts another text of the same length in the place of one within a value. */
+  /** Flips those bits of the ciphertext that turn a text within a value into another. */
   void edit(byte[] key, String text, String other) throws RocksDBException {
-    var value = new String(rocks.get(key), StandardCharsets.ISO_8859_1);
+    var stored = rocks.get(key);
+    var value = new String(binding.open(key, stored), StandardCharsets.ISO_8859_1);
     if (!value.contains(text) || text.length() != other.length()) {
       throw new AssertionError("no such text to change: " + text);
     }
-    put(key, value.replace(text, other).getBytes(StandardCharsets.ISO_8859_1));
+    int from = stored.length - value.length() + value.indexOf(text);
+    for (int at = 0; at < text.length(); at++) {
+      stored[from + at] ^= (byte) (text.charAt(at) ^ other.charAt(at));
+    }
+    put(key, stored);
   }
 
-  /** How many rows begin with the mark of a bound value, and how many do not. */
-  int[] boundAndNot() {
-    var counts = new int[2];
+  /** The number of rows whose values are in the clear, without that of the position. */
+  int unencrypted() {
+    int count = 0;
     try (var rows = rocks.newIterator()) {
-      for (rows.seek(new byte[] {BUCKET}); rows.isValid(); rows.next()) {
-        var value = rows.value();
-        counts[value.length > 0 && (value[0] & 0xfc) == 0xb0 ? 0 : 1]++;
+      for (rows.seek(new byte[2]); rows.isValid(); rows.next()) {
+        count += RowBinding.isEncrypted(rows.value()) ? 0 : 1;
       }
     }
-    return counts;
+    return count;
   }
 
   /** The extents of the object whose row this is: its group stands in its value. */
   byte[] firstExtent(byte[] objectKey) throws RocksDBException {
-    var value = rocks.get(objectKey);
+    var value = binding.open(objectKey, rocks.get(objectKey));
     var bucket = Arrays.copyOfRange(objectKey, 1, 17);
     try (var rows = rocks.newIterator()) {
       for (rows.seek(new byte[] {EXTENT}); rows.isValid() && rows.key()[0] == EXTENT; rows.next()) {

@@ -1,6 +1,7 @@
 package coffer.clients;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,11 +10,14 @@ import coffer.node.config.StartException;
 import coffer.node.folder.part.Part;
 import coffer.node.runtime.Folders;
 import coffer.store.event.Bound;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -26,14 +30,33 @@ final class UpgradeIT {
   @ParameterizedTest
   @ValueSource(strings = {"7904da4", "3bcc319"})
   void dataOfEarlierReleaseIsReadable(String release, @TempDir Path folder) throws Exception {
-    try (var server = StartedServer.embeddedIn(StoredData.unpack(release, folder))) {
+    var data = StoredData.unpack(release, folder);
+    var before = filesWithKeyRows(data);
+    try (var server = StartedServer.embeddedIn(data)) {
       StoredData.assertHeldBy(release, server);
       for (var part : Part.values()) {
         assertTrue(Files.exists(part.in(server.data()).resolve("part")), part.name());
       }
-      server.restart();
+      JoinedNodes.await(server, status -> status.conversion().done());
+      server.stop();
+      assertFalse(before.isEmpty());
+      assertEquals(List.of(), filesWithKeyRows(data));
+      server.startAgain();
       StoredData.assertHeldBy(release, server);
     }
+  }
+
+  /** The files in which rows of the key ring can be read. */
+  private static List<Path> filesWithKeyRows(Path folder) throws IOException {
+    var found = new ArrayList<Path>();
+    try (var files = Files.walk(folder)) {
+      for (var file : files.filter(Files::isRegularFile).toList()) {
+        if (Files.readString(file, StandardCharsets.ISO_8859_1).contains("\"createdMillis\"")) {
+          found.add(file);
+        }
+      }
+    }
+    return found;
   }
 
   @Test
@@ -77,7 +100,10 @@ final class UpgradeIT {
     try (var server = StoredData.startWithDrives(StoredData.unpack(release, folder))) {
       StoredData.assertHeldBy(release, server);
       new HealthPages(server.endpoint()).await(UpgradeIT::isHealthyButForItsAge);
-      server.restart();
+      JoinedNodes.await(server, status -> status.conversion().done());
+      server.stop();
+      assertEquals(List.of(), filesWithKeyRows(folder));
+      server.startAgain();
       StoredData.assertHeldBy(release, server);
     }
   }

@@ -7,6 +7,7 @@ import static java.util.Arrays.copyOfRange;
 import java.io.ByteArrayOutputStream;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Function;
 
 /** Decrypts the entries of the index's logs, wherever in a file they are. */
 final class LogEntries {
@@ -18,11 +19,8 @@ final class LogEntries {
 
   private final List<byte[]> keys;
 
-  LogEntries(byte[] rootKey, Collection<String> groups) {
-    keys =
-        groups.stream()
-            .map(group -> Primitives.derived(rootKey, "coffer/index-entries/v2/" + group))
-            .toList();
+  LogEntries(Function<String, byte[]> derived, Collection<String> groups) {
+    keys = groups.stream().map(group -> derived.apply("coffer/index-entries/v2/" + group)).toList();
   }
 
   /** The changes of all entries that the root key opens, one after the other. */

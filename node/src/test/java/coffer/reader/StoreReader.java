@@ -12,6 +12,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -22,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -33,6 +35,7 @@ import java.util.stream.Collectors;
 public final class StoreReader {
   private static final HexFormat HEX = HexFormat.of();
   private static final String MARK = "secret: ";
+  private static final Pattern GROUP = Pattern.compile("\"name\":\"(region|objects|zone/[^\"]+)\"");
   private static final int LINE_BYTES = 16;
   private static final int BACKUP_SEGMENT_BYTES = (1 << 20) + 16;
 
@@ -59,6 +62,15 @@ public final class StoreReader {
 
   /** Learns the keys in the index of a backup. The backup's ciphertext is not searched. */
   public void readBackup(Path place) throws IOException {
+    var groups = new HashSet<String>();
+    forEachFile(
+        place.resolve("backups"),
+        (_, manifest) ->
+            GROUP
+                .matcher(new String(manifest, US_ASCII))
+                .results()
+                .forEach(m -> groups.add(m.group(1))));
+    var index = index(groups);
     forEachFile(
         place.resolve("tables"),
         (path, file) -> {
@@ -73,15 +85,20 @@ public final class StoreReader {
             table = concat(table, segment.orElse(new byte[0]));
           }
           rows.search(table);
+          rows.search(index.in(table));
         });
+  }
+
+  private IndexContent index(Collection<String> groups) {
+    return new IndexContent(purpose -> Primitives.derived(rootKey, purpose), groups);
   }
 
   /** Learns the keys in these folders, and decrypts what they hold with all keys known so far. */
   public Findings read(List<Path> folders) throws IOException {
-    var log = new LogEntries(rootKey, groups(folders));
+    var index = index(groups(folders));
     for (var folder : folders) {
       forEachFile(folder, (path, file) -> rows.search(file));
-      forEachFile(folder, (path, file) -> rows.search(log.changesIn(file)));
+      forEachFile(folder, (path, file) -> rows.search(index.in(file)));
     }
     var byBeginning = new HashMap<Long, Segment>();
     // Looking every position up in the map would be too slow, so its last 16 bits are tested first.
@@ -96,7 +113,8 @@ public final class StoreReader {
     for (var folder : folders) {
       forEachFile(
           folder,
-          (path, file) -> {
+          (path, stored) -> {
+            var file = concat(stored, index.in(stored));
             long window = 0;
             for (int end = 0; end < file.length; end++) {
               window = window << 8 | (file[end] & 0xff);

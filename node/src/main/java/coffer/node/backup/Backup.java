@@ -217,7 +217,7 @@ public final class Backup {
       var allMissing = missing.size() > Manifest.MISSING_MAX ? write(missing) : null;
       var manifest =
           new Manifest(
-              Manifest.versionOf(groups, about.rotating()),
+              Manifest.versionOf(about.rotating()),
               ID.format(began) + "-" + job.substring(job.length() - 4),
               began.toString(),
               about.cluster(),

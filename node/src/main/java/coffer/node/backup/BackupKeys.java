@@ -7,6 +7,7 @@ import coffer.node.backup.service.NodeCall.Description;
 import coffer.node.backup.service.NodeSecrets;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /** The keys of a backup's index, and so of its names: from a running node, or from the root key. */
@@ -14,8 +15,8 @@ public interface BackupKeys extends AutoCloseable {
   /** The key of a file, by its name in the place. */
   byte[] fileKey(String stored) throws IOException;
 
-  /** The key of the authentication codes of a group's rows. */
-  byte[] rowKey(String group) throws IOException;
+  /** The keys of a group's rows, under the present root key and then under the earlier ones. */
+  List<byte[]> rowKeys(String group) throws IOException;
 
   /** The seal that a manifest with this digest must have. */
   String seal(String digest) throws IOException;
@@ -50,8 +51,8 @@ public interface BackupKeys extends AutoCloseable {
       }
 
       @Override
-      public byte[] rowKey(String group) {
-        return new NodeSecrets(rootKey).rowKey(group);
+      public List<byte[]> rowKeys(String group) {
+        return rootKey.all().stream().map(key -> new NodeSecrets(key).rowKey(group)).toList();
       }
 
       @Override

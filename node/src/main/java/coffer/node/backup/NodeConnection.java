@@ -14,6 +14,9 @@ import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -111,8 +114,17 @@ public final class NodeConnection implements BackupKeys {
   }
 
   @Override
-  public byte[] rowKey(String group) throws IOException {
-    return call(new NodeCall.RowKey(group, rootKey));
+  public List<byte[]> rowKeys(String group) throws IOException {
+    var about = call(new NodeCall.Describe(), NodeCall.Description.class);
+    var keys = new ArrayList<byte[]>();
+    // A node that cannot tell them is of a release that encrypts no rows.
+    if (about.checksIndex()) {
+      keys.add(call(new NodeCall.RowKey(group, about.rootKey())));
+      for (var earlier : Objects.requireNonNullElse(about.earlierRootKeys(), List.<String>of())) {
+        keys.add(call(new NodeCall.RowKey(group, earlier)));
+      }
+    }
+    return keys;
   }
 
   @Override

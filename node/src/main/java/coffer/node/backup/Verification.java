@@ -274,7 +274,7 @@ public final class Verification {
           report.accept(
               "%s was made during a rotation of the root key, so the rows of %s are not authenticated"
                   .formatted(backup, group.name()));
-        } else if (index.forgedRows(keys.rowKey(group.name()), manifest.unbound()) > 0) {
+        } else if (index.forgedRows(manifest.unbound()) > 0) {
           unrestorable(manifest, "has index rows that were modified on disk, in " + group.name());
         }
         if (group.files().stream()

@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The authentication of this node's index rows under the cluster's root key: one guard per group,
- * and a background thread that adds codes to the rows of older releases, a few at a time.
+ * The encryption of this node's index rows under the cluster's root key: one guard per group, and a
+ * background thread that encrypts the rows of older releases, a few at a time.
  */
 final class BoundRows implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BoundRows.class);
@@ -162,27 +162,32 @@ final class BoundRows implements AutoCloseable {
   }
 
   /**
-   * Starts the background thread if rows without a code may remain.
+   * Starts the background thread, which also wakes when another replica's rows arrive.
    *
    * @param room whether the disk has room for them
    */
   void start(Map<String, IndexRows> rows, BooleanSupplier room, Workers workers) {
-    if (unfinished()) {
-      migration =
-          Optional.of(
-              new RowMigration(
-                  workers,
-                  "authenticating index rows of an older release",
-                  rows.values(),
-                  IndexRows::bindNext,
-                  this::end,
-                  room));
+    if (key.isPresent()) {
+      var encrypting =
+          new RowMigration(
+              workers,
+              "encrypting index rows of an older release",
+              rows.values(),
+              IndexRows::encryptNext,
+              this::end,
+              room);
+      migration = Optional.of(encrypting);
+      rows.values().forEach(group -> group.onConversion(encrypting::repeat));
+      // Rows may have arrived before anybody listened.
+      encrypting.repeat();
     }
   }
 
   private void end() {
-    key.orElseThrow().keepAllBound();
-    LOG.info("all index rows are authenticated; rows without a code are refused from now on");
+    if (unfinished()) {
+      key.orElseThrow().keepAllBound();
+      LOG.info("all index rows are authenticated; rows without a code are refused from now on");
+    }
   }
 
   /** Stops the thread; rows done so far stay done. Blocks. */

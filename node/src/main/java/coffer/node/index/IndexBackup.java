@@ -8,11 +8,10 @@ import coffer.node.index.database.IndexRows;
 import coffer.node.index.database.VitalRows;
 import coffer.node.index.decision.RestoreDecision;
 import coffer.node.index.row.BucketCodec;
-import coffer.node.index.row.ForgedRowException;
 import coffer.node.index.row.ObjectRow;
-import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.node.index.row.StoredValues;
 import coffer.node.peer.placement.BucketHome;
 import coffer.node.runtime.rocksdb.ManifestFile;
 import coffer.node.runtime.rocksdb.RowFiles;
@@ -21,7 +20,6 @@ import coffer.store.bucket.BucketKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -47,9 +45,7 @@ public final class IndexBackup {
     this.bound = bound;
   }
 
-  /**
-   * The purpose for which the key of a group's authentication codes is derived from the root key.
-   */
+  /** The purpose for which the key of a group's rows is derived from the root key. */
   public static String rowKeyPurpose(String group) {
     return "coffer/index-rows/v1/" + group;
   }
@@ -130,14 +126,14 @@ public final class IndexBackup {
    * @return number of rows left out, since they were changed on the disk
    */
   public CompletionStage<Integer> restore(String from, String to, boolean unbound, byte[] encoded) {
-    var bindings = bound.bindings(from);
+    var values = values(from);
     boolean leavesRegion = from.equals(BucketGroups.REGION) && !to.equals(from);
     var keyRing = new RowChanges();
     var restored = new RowChanges();
     int refused = 0;
     for (var row : RowChanges.decode(encoded).rows().entrySet()) {
       var key = row.getKey();
-      var value = open(bindings, unbound, key, row.getValue().orElseThrow());
+      var value = open(values, unbound, key, row.getValue().orElseThrow());
       if (value.isEmpty()) {
         refused++;
       } else if (leavesRegion && key[0] == RowKeys.KEY_RING) {
@@ -169,12 +165,12 @@ public final class IndexBackup {
    * @see #restore
    */
   public CompletionStage<Void> hide(String from, String to, boolean unbound, byte[] encoded) {
-    var bindings = bound.bindings(from);
+    var values = values(from);
     var markers = new RowChanges();
     for (var row : RowChanges.decode(encoded).rows().entrySet()) {
       var key = SavedVersion.keyIn(row.getKey());
       var bucketId = HexFormat.of().formatHex(row.getKey(), 1, 1 + RowKeys.ID_BYTES);
-      open(bindings, unbound, row.getKey(), row.getValue().orElseThrow())
+      open(values, unbound, row.getKey(), row.getValue().orElseThrow())
           .map(value -> RestoreDecision.markerAbove(ObjectRow.decode(key, value)))
           .ifPresent(
               marker ->
@@ -190,32 +186,18 @@ public final class IndexBackup {
    * @see #restore
    */
   public ObjectRestore objects(String from, boolean unbound) {
-    var bindings = bound.bindings(from);
+    var values = values(from);
     return new ObjectRestore(
-        this::of, calls, (key, stored) -> open(bindings, unbound, key, stored));
+        this::of, calls, values, (key, stored) -> open(values, unbound, key, stored));
   }
 
-  /** The backup may have been made under an earlier root key. */
-  private Optional<byte[]> open(
-      List<RowBinding> bindings, boolean unbound, byte[] key, byte[] stored) {
-    return authentic(bindings, unbound, key, stored).map(value -> bound.rewrapped(key, value));
+  /** Reads a group's saved rows, which may be under an earlier root key. */
+  public StoredValues values(String group) {
+    return new StoredValues(bound.bindings(group));
   }
 
-  static Optional<byte[]> authentic(
-      List<RowBinding> bindings, boolean unbound, byte[] key, byte[] stored) {
-    if (bindings.isEmpty() || !RowBinding.isBound(stored)) {
-      return bindings.isEmpty() || unbound
-          ? Optional.of(RowBinding.unchecked(stored))
-          : Optional.empty();
-    }
-    for (var binding : bindings) {
-      try {
-        return Optional.of(binding.open(key, stored));
-      } catch (ForgedRowException changed) {
-        // Or its code is that of the next key.
-      }
-    }
-    return Optional.empty();
+  private Optional<byte[]> open(StoredValues values, boolean unbound, byte[] key, byte[] stored) {
+    return values.authentic(key, stored, unbound).map(value -> bound.rewrapped(key, value));
   }
 
   /** A bucket keeps its name and id, and gets the zone or group that has it from now on. */

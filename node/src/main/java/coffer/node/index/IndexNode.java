@@ -8,6 +8,7 @@ import coffer.node.index.call.StandaloneCalls;
 import coffer.node.index.checkpoint.Installation;
 import coffer.node.index.database.IndexRows;
 import coffer.node.index.database.RowCache;
+import coffer.node.index.database.RowConversion;
 import coffer.node.index.database.RowDamage;
 import coffer.node.index.database.RowScrubber;
 import coffer.node.index.database.SpaceReclaim;
@@ -284,6 +285,11 @@ public final class IndexNode implements AutoCloseable {
                       : RowCatchUp.afterNewEntry(group, rows, calls));
     }
     return obeyed;
+  }
+
+  /** How far each replica has converted the rows of earlier releases. Never blocks. */
+  public List<RowConversion.Progress> conversions() {
+    return rows.values().stream().map(IndexRows::conversion).toList();
   }
 
   /** The requests to erase deleted rows from the files of all nodes. */

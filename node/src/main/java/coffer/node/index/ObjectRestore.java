@@ -12,12 +12,13 @@ import coffer.node.index.record.Extent;
 import coffer.node.index.record.RestorePlacement;
 import coffer.node.index.record.StreamOrigin;
 import coffer.node.index.row.BucketCodec;
+import coffer.node.index.row.CorruptRowException;
 import coffer.node.index.row.ExtentCodec;
 import coffer.node.index.row.KeyRingCodec;
 import coffer.node.index.row.ObjectRow;
-import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.node.index.row.StoredValues;
 import coffer.node.index.row.VersionRow;
 import coffer.store.bucket.Bucket;
 import java.time.Instant;
@@ -40,6 +41,7 @@ public final class ObjectRestore {
 
   private final Function<String, IndexRows> replicas;
   private final IndexCalls calls;
+  private final StoredValues values;
 
   /** Gives the value of a saved row; empty if it was changed. */
   private final BiFunction<byte[], byte[], Optional<byte[]>> authentic;
@@ -55,9 +57,11 @@ public final class ObjectRestore {
   ObjectRestore(
       Function<String, IndexRows> replicas,
       IndexCalls calls,
+      StoredValues values,
       BiFunction<byte[], byte[], Optional<byte[]>> authentic) {
     this.replicas = replicas;
     this.calls = calls;
+    this.values = values;
     this.authentic = authentic;
   }
 
@@ -85,7 +89,15 @@ public final class ObjectRestore {
         .rows()
         .forEach(
             (key, stored) ->
-                move(key, RowBinding.unchecked(stored.orElseThrow()), target, ids, rows));
+                move(
+                    key,
+                    values
+                        .readable(key, stored.orElseThrow())
+                        .orElseThrow(
+                            () -> new CorruptRowException("a saved row under another root key")),
+                    target,
+                    ids,
+                    rows));
     return replicas
         .apply(target.group)
         .read(view -> objects(target, ids, rows).plan(view, keys::isEnabled));

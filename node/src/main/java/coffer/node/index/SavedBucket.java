@@ -2,9 +2,9 @@ package coffer.node.index;
 
 import coffer.node.index.database.SavedRows;
 import coffer.node.index.row.BucketCodec;
-import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.node.index.row.StoredValues;
 import coffer.store.bucket.Bucket;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -19,6 +19,7 @@ public final class SavedBucket {
   private static final int EXTENT_BYTES = 64 << 10;
 
   private final SavedRows rows;
+  private final StoredValues values;
   private final byte[] stored;
   private final Bucket bucket;
 
@@ -28,10 +29,17 @@ public final class SavedBucket {
     void accept(List<SavedVersion> page) throws IOException;
   }
 
-  SavedBucket(SavedRows rows, String name, byte[] stored) {
+  SavedBucket(SavedRows rows, StoredValues values, String name, byte[] stored) throws IOException {
+    this.values = values;
     this.rows = rows;
     this.stored = stored;
-    bucket = BucketCodec.decode(name, RowBinding.unchecked(stored));
+    bucket =
+        BucketCodec.decode(
+            name,
+            values
+                .readable(RowKeys.bucket(name), stored)
+                .orElseThrow(
+                    () -> new IOException("the row of bucket " + name + " was changed on a disk")));
   }
 
   /** Not authenticated yet. */
@@ -47,20 +55,24 @@ public final class SavedBucket {
   /**
    * Visits the objects whose keys begin with a prefix; then, in other pages, their older versions
    * and delete markers, the newest of each key first.
+   *
+   * @return the number of rows left out, since they were changed on a disk
    */
-  public void forEachPage(String prefix, Pages visitor) throws IOException {
-    forEachPage(RowKeys.object(bucket.id(), prefix), visitor);
-    forEachPage(
-        RowKeys.join(RowKeys.versions(bucket.id()), RowKeys.escaped(RowKeys.utf8(prefix))),
-        visitor);
+  public int forEachPage(String prefix, Pages visitor) throws IOException {
+    return forEachPage(RowKeys.object(bucket.id(), prefix), visitor)
+        + forEachPage(
+            RowKeys.join(RowKeys.versions(bucket.id()), RowKeys.escaped(RowKeys.utf8(prefix))),
+            visitor);
   }
 
-  private void forEachPage(byte[] prefix, Pages visitor) throws IOException {
+  private int forEachPage(byte[] prefix, Pages visitor) throws IOException {
     var page = new ArrayList<SavedVersion>();
+    var unreadable = new int[1];
     rows.forEach(
         prefix,
         (key, value) -> {
-          page.add(new SavedVersion(rows, bucket, key, value));
+          SavedVersion.of(rows, values, bucket, key, value)
+              .ifPresentOrElse(page::add, () -> unreadable[0]++);
           if (page.size() == PAGE) {
             visitor.accept(List.copyOf(page));
             page.clear();
@@ -69,6 +81,7 @@ public final class SavedBucket {
     if (!page.isEmpty()) {
       visitor.accept(page);
     }
+    return unreadable[0];
   }
 
   /** The rows of a page without their extents, for {@link ObjectRestore#plan}. */

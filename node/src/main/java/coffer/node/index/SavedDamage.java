@@ -3,8 +3,8 @@ package coffer.node.index;
 import coffer.node.index.database.SavedRows;
 import coffer.node.index.row.BucketCodec;
 import coffer.node.index.row.ExtentCodec;
-import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowKeys;
+import coffer.node.index.row.StoredValues;
 import coffer.node.runtime.scratch.Scratch;
 import coffer.node.runtime.scratch.ScratchTable;
 import coffer.store.bucket.Bucket;
@@ -27,6 +27,7 @@ public final class SavedDamage {
   private static final byte UPLOAD = RowKeys.uploads("0".repeat(2 * RowKeys.ID_BYTES))[0];
 
   private final SavedRows rows;
+  private final StoredValues values;
   private final Map<String, Bucket> buckets = new HashMap<>();
 
   /** The {@link #group}s with a lost blob. */
@@ -37,15 +38,17 @@ public final class SavedDamage {
 
   private boolean any;
 
-  SavedDamage(SavedRows rows, Predicate<String> lost, Scratch scratch) throws IOException {
+  SavedDamage(SavedRows rows, StoredValues values, Predicate<String> lost, Scratch scratch)
+      throws IOException {
     this.rows = rows;
+    this.values = values;
     groups = scratch.table();
     pointers = scratch.table();
     rows.forEach(RowKeys.kind(RowKeys.BUCKET), this::addBucket);
     rows.forEach(
         RowKeys.kind(RowKeys.EXTENT),
         (key, stored) -> {
-          if (ExtentCodec.blobId(RowBinding.unchecked(stored)).filter(lost).isPresent()) {
+          if (values.readable(key, stored).flatMap(ExtentCodec::blobId).filter(lost).isPresent()) {
             groups.put(group(key), 0);
             any = true;
           }
@@ -54,8 +57,10 @@ public final class SavedDamage {
 
   private void addBucket(byte[] key, byte[] stored) {
     var name = RowKeys.nameIn(key);
-    var bucket = BucketCodec.decode(name, RowBinding.unchecked(stored));
-    buckets.put(bucket.id(), bucket);
+    values
+        .readable(key, stored)
+        .map(row -> BucketCodec.decode(name, row))
+        .ifPresent(bucket -> buckets.put(bucket.id(), bucket));
   }
 
   /** The ids of bucket and group at the beginning of an extent's key. */
@@ -114,7 +119,11 @@ public final class SavedDamage {
   }
 
   private Optional<SavedName> version(Bucket bucket, byte[] key, byte[] stored) {
-    var version = new SavedVersion(rows, bucket, key, stored);
+    return SavedVersion.of(rows, values, bucket, key, stored)
+        .flatMap(found -> version(bucket, found));
+  }
+
+  private Optional<SavedName> version(Bucket bucket, SavedVersion version) {
     var damaged =
         version
             .row()

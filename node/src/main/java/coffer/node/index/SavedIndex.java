@@ -3,9 +3,9 @@ package coffer.node.index;
 import coffer.node.index.database.SavedRows;
 import coffer.node.index.record.Extent;
 import coffer.node.index.row.ExtentCodec;
-import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.node.index.row.StoredValues;
 import coffer.node.runtime.rocksdb.DamagedDatabase;
 import coffer.node.runtime.scratch.Scratch;
 import coffer.store.replication.ProgressRows;
@@ -20,8 +20,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * The rows of one group in a backup, as {@link IndexBackup#checkpoint} saved them. Needs no root
- * key: {@link IndexBackup#restore} authenticates the rows.
+ * The rows of one group in a backup, as {@link IndexBackup#checkpoint} saved them. {@link
+ * IndexBackup#restore} authenticates the rows, and counts those that it refuses.
  */
 public final class SavedIndex implements AutoCloseable {
   /**
@@ -44,6 +44,7 @@ public final class SavedIndex implements AutoCloseable {
       List.of(RowKeys.keyRing(ProgressRows.ROWS), RowKeys.keyRing(StrandedBuckets.ROWS));
 
   private final SavedRows rows;
+  private final StoredValues values;
 
   /** A receiver of encoded rows. */
   @FunctionalInterface
@@ -55,34 +56,35 @@ public final class SavedIndex implements AutoCloseable {
    * @param folder with the files of the checkpoint
    * @throws IOException when one is missing or damaged
    */
-  public SavedIndex(Path folder) throws IOException {
+  public SavedIndex(Path folder, StoredValues values) throws IOException {
+    this.values = values;
     rows = new SavedRows(folder);
   }
 
   /** Visits the blobs that the intact rows of one table name, in a checkpoint that is damaged. */
-  public static void forBlobsOfDamaged(Path table, Consumer<Extent.Blob> visitor)
-      throws IOException {
+  public static void forBlobsOfDamaged(
+      Path table, StoredValues values, Consumer<Extent.Blob> visitor) throws IOException {
     try (var database = new DamagedDatabase(table.resolveSibling(""))) {
       database.forEachValueOf(
-          table, key -> key[0] == RowKeys.EXTENT, stored -> blob(stored, visitor));
+          table,
+          key -> key[0] == RowKeys.EXTENT,
+          (key, stored) -> blob(values, key, stored, visitor));
     }
   }
 
   /**
    * Counts the rows that a restore would refuse, because their authentication code is wrong.
    *
-   * @param rowKey the key of the codes
    * @param unbound whether rows may lack a code
    */
-  public long forgedRows(byte[] rowKey, boolean unbound) throws IOException {
-    var bindings = List.of(new RowBinding(rowKey));
+  public long forgedRows(boolean unbound) throws IOException {
     var count = new long[1];
     rows.forEach(
         new byte[0],
         (key, stored) -> {
           if (key[0] < RowKeys.PROOF
               && !LEFT_OUT.contains(key[0])
-              && IndexBackup.authentic(bindings, unbound, key, stored).isEmpty()) {
+              && values.authentic(key, stored, unbound).isEmpty()) {
             count[0]++;
           }
         });
@@ -91,7 +93,7 @@ public final class SavedIndex implements AutoCloseable {
 
   /** Visits the blobs that objects and uploads consist of; some several times. */
   public void forEachBlob(Consumer<Extent.Blob> visitor) throws IOException {
-    rows.forEach(RowKeys.kind(RowKeys.EXTENT), (key, stored) -> blob(stored, visitor));
+    rows.forEach(RowKeys.kind(RowKeys.EXTENT), (key, stored) -> blob(values, key, stored, visitor));
   }
 
   /**
@@ -105,11 +107,16 @@ public final class SavedIndex implements AutoCloseable {
   public Optional<byte[]> forSomeBlobsOf(
       Path table, byte[] after, long bytes, Consumer<Extent.Blob> visitor) throws IOException {
     return rows.forSomeOf(
-        table, RowKeys.kind(RowKeys.EXTENT), after, bytes, (key, stored) -> blob(stored, visitor));
+        table,
+        RowKeys.kind(RowKeys.EXTENT),
+        after,
+        bytes,
+        (key, stored) -> blob(values, key, stored, visitor));
   }
 
-  private static void blob(byte[] stored, Consumer<Extent.Blob> visitor) {
-    ExtentCodec.blobOf(RowBinding.unchecked(stored)).ifPresent(visitor);
+  private static void blob(
+      StoredValues values, byte[] key, byte[] stored, Consumer<Extent.Blob> visitor) {
+    values.readable(key, stored).flatMap(ExtentCodec::blobOf).ifPresent(visitor);
   }
 
   /** Number of buckets. */
@@ -200,12 +207,15 @@ public final class SavedIndex implements AutoCloseable {
 
   /** The objects, versions and uploads that consist of any of these blobs. */
   public SavedDamage damage(Predicate<String> lost, Scratch scratch) throws IOException {
-    return new SavedDamage(rows, lost, scratch);
+    return new SavedDamage(rows, values, lost, scratch);
   }
 
   /** The bucket of this name, if the group has it. */
   public Optional<SavedBucket> bucket(String name) throws IOException {
-    return rows.get(RowKeys.bucket(name)).map(stored -> new SavedBucket(rows, name, stored));
+    var stored = rows.get(RowKeys.bucket(name));
+    return stored.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new SavedBucket(rows, values, name, stored.get()));
   }
 
   /**

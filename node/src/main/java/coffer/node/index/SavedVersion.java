@@ -5,8 +5,8 @@ import coffer.node.index.database.SavedRows;
 import coffer.node.index.record.Extent;
 import coffer.node.index.row.ExtentCodec;
 import coffer.node.index.row.ObjectRow;
-import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowKeys;
+import coffer.node.index.row.StoredValues;
 import coffer.node.index.row.VersionRow;
 import coffer.store.bucket.Bucket;
 import coffer.store.encryption.PartKeys;
@@ -19,6 +19,7 @@ import java.util.Optional;
 /** An object, an older version or a delete marker in a backup. Not authenticated yet. */
 public final class SavedVersion {
   private final SavedRows rows;
+  private final StoredValues values;
   private final Bucket bucket;
   private final byte[] rowKey;
   private final byte[] stored;
@@ -26,15 +27,30 @@ public final class SavedVersion {
   private final VersionRow row;
 
   /**
+   * Empty if the row was changed on a disk, so that it cannot be decrypted.
+   *
    * @param rowKey of an object's or a version's row
    */
-  SavedVersion(SavedRows rows, Bucket bucket, byte[] rowKey, byte[] stored) {
+  static Optional<SavedVersion> of(
+      SavedRows rows, StoredValues values, Bucket bucket, byte[] rowKey, byte[] stored) {
+    return values
+        .readable(rowKey, stored)
+        .map(value -> new SavedVersion(rows, values, bucket, rowKey, stored, value));
+  }
+
+  private SavedVersion(
+      SavedRows rows,
+      StoredValues values,
+      Bucket bucket,
+      byte[] rowKey,
+      byte[] stored,
+      byte[] value) {
+    this.values = values;
     this.rows = rows;
     this.bucket = bucket;
     this.rowKey = rowKey;
     this.stored = stored;
     key = keyIn(rowKey);
-    var value = RowBinding.unchecked(stored);
     row = isCurrent() ? VersionRow.of(ObjectRow.decode(key, value)) : VersionRow.decode(key, value);
   }
 
@@ -82,7 +98,9 @@ public final class SavedVersion {
     var blobs = new ArrayList<String>();
     forEachExtent(
         (extent, value) ->
-            ExtentCodec.blobOf(RowBinding.unchecked(value))
+            values
+                .readable(extent, value)
+                .flatMap(ExtentCodec::blobOf)
                 .map(Extent.Blob::blobId)
                 .ifPresent(blobs::add));
     return blobs;

@@ -12,6 +12,7 @@ import coffer.node.index.log.standalone.StoppedLog;
 import coffer.node.index.row.KeyRingCodec;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.node.index.row.StoredValues;
 import coffer.node.index.salvage.GroupKeys;
 import coffer.node.index.salvage.GroupRecovery;
 import coffer.node.peer.Member;
@@ -137,7 +138,7 @@ public final class StoppedIndex {
       if (otherNodes.isEmpty() || isOnlyReplica(log, otherNodes.get())) {
         var keys =
             new GroupKeys(
-                bound.bindings(group).getFirst(),
+                new StoredValues(bound.bindings(group)),
                 bound.entryCipher(group),
                 otherNodes.isEmpty() && key.allBound());
         groups.add(new GroupRecovery(folder.getValue(), log, keys));
@@ -175,7 +176,7 @@ public final class StoppedIndex {
         if (standalone && !opened.isEmpty()) {
           bound.openAlone(raft, opened).close();
         }
-        opened.values().forEach(StoppedIndex::bindAll);
+        opened.values().forEach(this::bindAll);
       } finally {
         opened.values().forEach(IndexRows::close);
       }
@@ -187,8 +188,8 @@ public final class StoppedIndex {
     replaceKeyRing(UnaryOperator.identity());
   }
 
-  private static void bindAll(IndexRows rows) {
-    while (rows.bindNext()) {
+  private void bindAll(IndexRows rows) {
+    while (!key.allBound() && rows.encryptNext()) {
       // Until all have a code.
     }
     rows.persist();

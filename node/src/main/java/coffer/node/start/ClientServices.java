@@ -364,7 +364,12 @@ final class ClientServices {
     stopWith.accept(
         "erasure",
         Eraser.start(
-            index.erasures(), index.erasedGroups(), folder.path(), inMirrors, base.workers()));
+            index.erasures(),
+            index.erasedGroups(),
+            folder.path(),
+            inMirrors,
+            () -> index.level().reached(FeatureLevel.SECRECY),
+            base.workers()));
   }
 
   private void watch(OperatorCertificate certificate) {

@@ -26,7 +26,7 @@ final class SavedGroupsTest {
 
   private static Manifest with(List<Manifest.Group> groups, boolean rotating) {
     return new Manifest(
-        Manifest.versionOf(groups, rotating),
+        Manifest.versionOf(rotating),
         "b1",
         "",
         "c",
@@ -53,13 +53,11 @@ final class SavedGroupsTest {
     assertTrue(read.wasRotating());
   }
 
-  /** Earlier releases read up to version 2. */
+  /** Release 0.5.0 reads up to version 4. */
   @Test
-  void onlyBackupWithSuchGroupIsClosedToEarlierReleases() {
-    var plain = withGroups("zone/a", "region").groups();
-    assertEquals(1, Manifest.versionOf(plain, false));
-    assertEquals(2, Manifest.versionOf(plain, true));
-    assertEquals(3, Manifest.versionOf(List.of(OBJECTS), false));
+  void backupIsClosedToReleasesThatCannotDecryptItsRows() {
+    assertEquals(5, Manifest.versionOf(false));
+    assertEquals(6, Manifest.versionOf(true));
     assertFalse(with(List.of(OBJECTS), false).wasRotating());
   }
 

@@ -14,6 +14,9 @@ const WORK = {
   'index-copy': 'Fetching the index',
   'catalogue-build': 'Building the blob catalogue',
   'list-build': 'Building the blob list',
+  'row-encryption': 'Encrypting the index',
+  'checksum-sealing': 'Sealing checksums',
+  'plaintext-erasure': 'Erasing the unencrypted index',
   scrub: 'Scrubbing data',
   'index-scrub': 'Scrubbing the index',
 };

@@ -61,13 +61,13 @@ public record Manifest(
   /** Of a backup with rows under earlier root keys, which earlier releases would leave out. */
   private static final int VERSION_ROTATING = 2;
 
-  /**
-   * Of a backup with a group that is not named like its scope, which earlier releases would take
-   * for that of a zone.
-   */
-  private static final int VERSION_GROUPS = 3;
-
+  /** The same, with a group that is not named like its scope. Version 3 has only such a group. */
   private static final int VERSION_GROUPS_ROTATING = 4;
+
+  /** Of a backup with encrypted rows, which releases before 0.6.0 cannot read. */
+  private static final int VERSION_ENCRYPTED = 5;
+
+  private static final int VERSION_ENCRYPTED_ROTATING = 6;
 
   /** The name of the group that has the keys. */
   public static final String REGION = "region";
@@ -166,17 +166,16 @@ public record Manifest(
     }
   }
 
-  /** The lowest version whose readers can restore such a backup. */
-  public static int versionOf(List<Group> groups, boolean rotating) {
-    if (groups.stream().anyMatch(group -> group.scope != null)) {
-      return rotating ? VERSION_GROUPS_ROTATING : VERSION_GROUPS;
-    }
-    return rotating ? VERSION_ROTATING : VERSION;
+  /** The version of a new backup. */
+  public static int versionOf(boolean rotating) {
+    return rotating ? VERSION_ENCRYPTED_ROTATING : VERSION_ENCRYPTED;
   }
 
   /** Whether it was made during a rotation, so that rows may be under earlier root keys. */
   public boolean wasRotating() {
-    return version == VERSION_ROTATING || version == VERSION_GROUPS_ROTATING;
+    return version == VERSION_ROTATING
+        || version == VERSION_GROUPS_ROTATING
+        || version == VERSION_ENCRYPTED_ROTATING;
   }
 
   /** The name of the root key that the backup needs. */
@@ -279,14 +278,14 @@ public record Manifest(
       throw new IOException("the manifest of backup " + id + " is damaged");
     }
     var version = JSON.readTree(lines[0]).path("version").asInt();
-    if (version < VERSION || version > VERSION_GROUPS_ROTATING) {
+    if (version < VERSION || version > VERSION_ENCRYPTED_ROTATING) {
       throw new IOException(
           "backup "
               + id
               + " has version "
               + version
               + ", and this release reads up to version "
-              + VERSION_GROUPS_ROTATING
+              + VERSION_ENCRYPTED_ROTATING
               + ": use a later release");
     }
     return new Sealed(JSON.readValue(lines[0], Manifest.class), codes[0], codes[1]);

@@ -221,8 +221,8 @@ public final class BucketRestore {
       throws IOException {
     var found = open(about, false);
     var ids = unused.ids().keepingCopies(found.copies());
-    saved.forEachPage(request.prefix, page -> plan(page, found, ids));
-    if (seen == 0 && !request.prefix.isEmpty()) {
+    refused += saved.forEachPage(request.prefix, page -> plan(page, found, ids));
+    if (seen + refused == 0 && !request.prefix.isEmpty()) {
       throw new IOException(
           "backup " + manifest.id() + " has no key with this prefix in " + request.bucket);
     }

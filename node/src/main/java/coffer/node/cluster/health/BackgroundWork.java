@@ -69,6 +69,7 @@ final class BackgroundWork implements AutoCloseable {
   /** Never blocks. */
   Background report(Optional<Activity> move) {
     var repair = parts.healing().get().flatMap(running -> estimate.next(running, parts.pacing()));
+    var conversions = parts.index().conversions();
     var ofBlobs = blobs.progress();
     var ofRows = rows.progress();
     var slowest =
@@ -82,6 +83,8 @@ final class BackgroundWork implements AutoCloseable {
                 indexCopy(),
                 catalogueBuild(),
                 listBuild(),
+                ConversionWork.encryption(conversions),
+                ConversionWork.erasure(conversions),
                 ofBlobs.pass().map(pass -> scrubbing(Kind.SCRUB, pass, true)),
                 slowest.map(pass -> scrubbing(Kind.INDEX_SCRUB, pass, ofBlobs.pass().isEmpty())))
             .flatMap(Optional::stream)

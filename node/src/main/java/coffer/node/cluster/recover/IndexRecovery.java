@@ -57,7 +57,7 @@ final class IndexRecovery {
                       .formatted(folder.path()));
               return true;
             } else if (!home.hasMirror() || !damagedFolders.add(settings.data())) {
-              salvage(damaged, home, operator);
+              salvage(damaged, folder, home, operator);
               return true;
             }
           }
@@ -106,7 +106,8 @@ final class IndexRecovery {
         || otherNodes(folder).stream().noneMatch(node -> node.zone().equals(zone));
   }
 
-  private static void salvage(List<GroupRecovery> groups, Home home, Operator operator)
+  private static void salvage(
+      List<GroupRecovery> groups, DataFolder folder, Home home, Operator operator)
       throws IOException {
     var settings = home.settings();
     var lostAndFound =
@@ -124,6 +125,8 @@ final class IndexRecovery {
               : "Save this list. The blobs of lost objects are kept until coffer quarantine"
                   + " resume.");
       operator.requireConsent();
+      // The new database has encrypted rows.
+      folder.closeToEarlierReleases(() -> {});
       home.begin(false);
       if (losses > 0) {
         QuarantineFile.hold(settings.data());

@@ -197,6 +197,8 @@ public record KeyReplacement(
   }
 
   private void settle(DataFolder folder, RootKey present) {
+    // Rows are encrypted from here on.
+    folder.closeToEarlierReleases(() -> {});
     try {
       new StoppedIndex(folder.path(), settings.zone(), new FolderBinding(present, folder.path()))
           .settle(folder.place().isEmpty());

@@ -29,6 +29,12 @@ public record Activity(
     CATALOGUE_BUILD,
     /** Building the index's list of blobs. */
     LIST_BUILD,
+    /** Encrypting the index rows of an earlier release. */
+    ROW_ENCRYPTION,
+    /** Sealing the checksums of an earlier release under the keys of their objects. */
+    CHECKSUM_SEALING,
+    /** Erasing the rows and log entries of an earlier release from the node's files. */
+    PLAINTEXT_ERASURE,
     SCRUB,
     INDEX_SCRUB;
 

@@ -9,6 +9,7 @@ import coffer.node.peer.Member;
 import coffer.node.peer.placement.ChosenGroups;
 import coffer.node.runtime.Count;
 import coffer.node.runtime.clock.ClockReading;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -198,6 +199,12 @@ public record ClusterStatus(
                 Count.of(doomed.objects(), "version or upload", "versions and uploads"),
                 doomed.firstDeletion().truncatedTo(ChronoUnit.SECONDS));
     return with(ConditionKind.KEYS_STILL_NEEDED.of(doomed.objects(), summary), layout, backlogs);
+  }
+
+  /** How far the data of earlier releases is converted. It follows from the rest. */
+  @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+  public Conversion conversion() {
+    return Conversion.of(nodes, featureLevel);
   }
 
   /** The count of a condition, or 0 if the store does not have it. */

@@ -55,7 +55,7 @@ final class Installer {
     lock.lock();
     try {
       Folders.delete(staged);
-      var offer = source.offer(after, replica.keys().names());
+      var offer = source.offer(after, replica.keys().accepted());
       if (offer.index() <= after) {
         throw new IOException("node " + source.node() + " is not ahead of this one");
       }

@@ -7,6 +7,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * The keys that authenticate a group's rows on this node. They are the same on all nodes, except
@@ -31,6 +32,15 @@ public record RowKeyring(List<RowBinding> bindings, BooleanSupplier allBound) {
         : bindings.stream()
             .map(binding -> HexFormat.of().formatHex(binding.bind(NO_ROW, new byte[0])))
             .toList();
+  }
+
+  /**
+   * The names under which this node takes files. An earlier release names the present key by a row
+   * in the clear, and so never gets encrypted files, which it could not read.
+   */
+  List<String> accepted() {
+    var inClear = bindings.stream().limit(1).map(key -> key.bindInClear(NO_ROW, new byte[0]));
+    return Stream.concat(names().stream(), inClear.map(HexFormat.of()::formatHex)).toList();
   }
 
   /** The key of that name, if it is an earlier one. */

@@ -35,13 +35,13 @@ public final class BucketCounters {
   private static final int ROWS = 512;
   private static final byte[] BEFORE_ALL = {};
 
+  private final RowGuard guard;
   private final StoredCounts stored;
   private final UploadCounters uploads;
   private final BucketOwners owners = new BucketOwners();
   private final WriteOptions write;
   private final Map<BucketId, BucketCount> counts = new ConcurrentHashMap<>();
   private final Map<String, BucketId> names = new ConcurrentHashMap<>();
-  private final byte[] value = new byte[CountedObject.PREFIX_BYTES];
 
   /** Key of the last row that was counted; null when all are. */
   private volatile byte @Nullable [] last = BEFORE_ALL;
@@ -56,6 +56,7 @@ public final class BucketCounters {
   BucketCounters(RowGuard guard, WriteOptions write) {
     stored = new StoredCounts(guard, write);
     uploads = new UploadCounters(guard, write);
+    this.guard = guard;
     this.write = write;
   }
 
@@ -103,7 +104,10 @@ public final class BucketCounters {
     replace();
     uploads.load(rocks);
     try {
-      StoredCounts.forEach(rocks, RowKeys.kind(RowKeys.BUCKET), this::bucketStored);
+      StoredCounts.forEach(
+          rocks,
+          RowKeys.kind(RowKeys.BUCKET),
+          (key, row) -> bucketStored(key, guard.forCounting(key, row)));
       last = stored.load(rocks, applied, counts).orElse(null);
     } catch (RocksDBException damaged) {
       LOG.warn("the objects of buckets cannot be counted: {}", damaged.getMessage());
@@ -169,7 +173,7 @@ public final class BucketCounters {
     }
     if (row.isPresent()) {
       objects++;
-      bytes += CountedObject.bytes(key[0], row.get(), row.get().length);
+      bytes += CountedObject.bytes(key[0], row.get());
     }
     if (objects != 0 || bytes != 0) {
       add(changed, BucketId.in(key), objects, bytes);
@@ -182,10 +186,12 @@ public final class BucketCounters {
     if (size != null) {
       return size;
     }
-    int length = rocks.get(key, value);
-    return length == RocksDB.NOT_FOUND
-        ? DecidedObjects.ABSENT
-        : CountedObject.bytes(key[0], value, Math.min(length, value.length));
+    var row = rocks.get(key);
+    return row == null ? DecidedObjects.ABSENT : bytes(key, row);
+  }
+
+  private long bytes(byte[] key, byte[] onDisk) {
+    return CountedObject.bytes(key[0], guard.forCounting(key, onDisk));
   }
 
   private void add(Map<BucketId, BucketCount> to, BucketId bucket, long objects, long bytes) {
@@ -259,8 +265,7 @@ public final class BucketCounters {
           continue;
         }
         if (CountedObject.isOne(key) && !Arrays.equals(key, from)) {
-          int length = Math.min(cursor.value(value), value.length);
-          add(found, BucketId.in(key), 1, CountedObject.bytes(key[0], value, length));
+          add(found, BucketId.in(key), 1, bytes(key, cursor.value()));
         }
         until = key;
         cursor.next();
@@ -298,7 +303,7 @@ public final class BucketCounters {
     if (key[0] == RowKeys.BUCKET) {
       names.put(RowKeys.nameIn(key), BucketId.ofBucket(row));
     } else if (CountedObject.isOne(key)) {
-      add(counts, BucketId.in(key), 1, CountedObject.bytes(key[0], row, row.length));
+      add(counts, BucketId.in(key), 1, CountedObject.bytes(key[0], row));
     }
   }
 

@@ -3,7 +3,6 @@ package coffer.node.index.database;
 import coffer.node.index.row.BucketCodec;
 import coffer.node.index.row.BucketCount.BucketId;
 import coffer.node.index.row.CorruptRowException;
-import coffer.node.index.row.RowBinding;
 import coffer.store.bucket.Quota;
 import java.util.Collection;
 import java.util.Collections;
@@ -50,12 +49,9 @@ public final class BucketOwners {
     return Collections.unmodifiableSet(byAccount.getOrDefault(account, Set.of()));
   }
 
-  /**
-   * @param row the bucket's, with its code or without
-   */
   void put(String name, byte[] row) {
     try {
-      var bucket = BucketCodec.decode(name, RowBinding.unchecked(row));
+      var bucket = BucketCodec.decode(name, row);
       var owned = new Owned(BucketId.of(bucket), name, bucket.account(), Quota.of(bucket));
       all.put(owned.id, owned);
       byAccount

@@ -27,8 +27,7 @@ record DecidedObjects(long entries, Map<ByteBuffer, Long> sizes) {
         key -> {
           var row = view.get(key);
           if (CountedObject.isOne(key)) {
-            long size =
-                row.map(found -> CountedObject.bytes(key[0], found, found.length)).orElse(ABSENT);
+            long size = row.map(found -> CountedObject.bytes(key[0], found)).orElse(ABSENT);
             sizes.put(ByteBuffer.wrap(key), size);
           }
           return row;

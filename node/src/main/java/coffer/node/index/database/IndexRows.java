@@ -60,9 +60,11 @@ public final class IndexRows implements LogApplier, AutoCloseable {
   private final RowInstallation streams;
   private final StoppedCompactions compactions;
   private final VitalRows vitalRows;
+  private final RowConversion conversion;
 
   private final List<Consumer<RowChanges>> listeners = new CopyOnWriteArrayList<>();
   private final List<Runnable> reloads = new CopyOnWriteArrayList<>();
+  private final List<Runnable> conversions = new CopyOnWriteArrayList<>();
   private volatile LogPosition applied;
   private volatile LogPosition durable;
   private volatile LoggedEntries log = LoggedEntries.NONE;
@@ -88,6 +90,7 @@ public final class IndexRows implements LogApplier, AutoCloseable {
     this.directory = directory;
     this.guard = guard;
     streams = new RowInstallation(guard);
+    conversion = new RowConversion(guard, write);
     counters = new BucketCounters(guard, write);
     list = new BlobListWriter(guard, write, health);
     ownCache = ownsCache ? Optional.of(cache) : Optional.empty();
@@ -117,9 +120,7 @@ public final class IndexRows implements LogApplier, AutoCloseable {
   private LogPosition opened() throws RocksDBException {
     try (var use = database.use()) {
       RowInstallation.dropHalf(use.rocks(), write);
-      if (guard.binds() && UnboundRows.allBound(use.rocks(), guard)) {
-        guard.refuseUnbound();
-      }
+      conversion.load(use.rocks());
       var position = storedPosition(use.rocks());
       counters.load(use.rocks(), position);
       list.load(use.rocks(), position);
@@ -176,7 +177,7 @@ public final class IndexRows implements LogApplier, AutoCloseable {
     return blobs;
   }
 
-  /** As {@link #bindNext}: counts the next objects that an older release wrote. */
+  /** As {@link #encryptNext}: counts the next objects that an older release wrote. */
   public boolean countNext() {
     return writes.maintain(
         "cannot count the objects of buckets",
@@ -240,6 +241,11 @@ public final class IndexRows implements LogApplier, AutoCloseable {
       return;
     }
     var changes = entryGuard.decode(entry, at.index(), applied.index());
+    if (entryGuard.isPlain(entry) && conversion().stage() == RowConversion.Stage.DONE) {
+      // A new replica in the cluster of an earlier release has such entries in its own log.
+      reach(RowConversion.Stage.ERASING, conversion());
+      conversions.forEach(Runnable::run);
+    }
     while (!write(at, changes)) {
       // Wait for the replacement of the rows, which may already include the entry.
       health.awaitWhole();
@@ -273,24 +279,55 @@ public final class IndexRows implements LogApplier, AutoCloseable {
   }
 
   /**
-   * Authenticates the next rows of an older release, concurrently with all other use.
+   * Encrypts the next rows of an older release, concurrently with all other use.
    *
-   * @return false when all rows have a code, durably, and rows without one are refused from now on
+   * @return false when all rows are encrypted, durably, and rows without a code are refused
    * @throws UncheckedIOException when they cannot be read or written
    */
-  public boolean bindNext() {
-    if (!guard.binds()) {
+  public boolean encryptNext() {
+    if (conversion().stage() != RowConversion.Stage.ENCRYPTING && !guard.binds()) {
       return false;
     }
-    if (writes.maintain(
-        "cannot authenticate the rows of an older release",
-        rocks -> UnboundRows.bindNext(rocks, write, guard))) {
+    if (writes.maintain("cannot encrypt the rows of an older release", conversion::encryptNext)) {
       return true;
     }
     vitalRows.invalidate();
     persist();
     guard.refuseUnbound();
+    conversions.forEach(Runnable::run);
     return false;
+  }
+
+  /** How far the rows of older releases are. Never blocks. */
+  public RowConversion.Progress conversion() {
+    return conversion.progress();
+  }
+
+  /** Registers a callback for when the {@link #conversion} may have new work; it must not block. */
+  public void onConversion(Runnable listener) {
+    conversions.add(listener);
+  }
+
+  /**
+   * Records durably that no file of the node has rows of this group in the clear. Blocks.
+   *
+   * @param before as it was when the erasure began; nothing is recorded if it has changed since
+   */
+  public void plaintextErased(RowConversion.Progress before) {
+    reach(RowConversion.Stage.DONE, before);
+    persist();
+  }
+
+  @SuppressWarnings("ReferenceEquality") // other rows may have come with an equal progress
+  private void reach(RowConversion.Stage stage, RowConversion.Progress before) {
+    writes.maintain(
+        "cannot write the index",
+        rocks -> {
+          if (conversion() == before) {
+            conversion.set(rocks, stage);
+          }
+          return true;
+        });
   }
 
   /** Synchronized, so that an earlier flush does not reset the position of a later one. */
@@ -408,13 +445,20 @@ public final class IndexRows implements LogApplier, AutoCloseable {
       configuration.changing();
       configuration.changed(use.rocks().getLatestSequenceNumber());
       counters.replace();
+      boolean hadPlaintext = conversion().stage() != RowConversion.Stage.DONE;
       durable = opened();
+      if (hadPlaintext && conversion().stage() == RowConversion.Stage.DONE) {
+        // The log and the checkpoints of this node have not been replaced.
+        conversion.set(use.rocks(), RowConversion.Stage.ERASING);
+        use.database().flush();
+      }
       applied = durable;
       health.whole();
     } catch (RocksDBException e) {
       throw failed("cannot install a snapshot of the index", e);
     }
     reloads.forEach(Runnable::run);
+    conversions.forEach(Runnable::run);
   }
 
   /** The state of the database; empty while all rows are being replaced. */
@@ -504,6 +548,8 @@ public final class IndexRows implements LogApplier, AutoCloseable {
     @Override
     public void refill(RocksDB rocks) throws IOException, RocksDBException {
       var flushed = flushedPosition(rocks);
+      conversion.load(rocks);
+      conversions.forEach(Runnable::run);
       counters.load(rocks, flushed);
       list.load(rocks, flushed);
       entries.replay(rocks, log, flushed.index(), applied.index());

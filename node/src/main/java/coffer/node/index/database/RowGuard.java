@@ -1,5 +1,6 @@
 package coffer.node.index.database;
 
+import coffer.node.index.row.CorruptRowException;
 import coffer.node.index.row.ForgedRowException;
 import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowName;
@@ -8,9 +9,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The authentication of a group's values on disk: adds a code that binds each value to its key on
- * writes ({@link RowBinding}), and verifies it on reads. Values of older releases have no code, and
- * are accepted until {@link #refuseUnbound}. Safe for use by several threads.
+ * The encryption of a group's values on disk ({@link RowBinding}): encrypts them on writes, and
+ * decrypts and verifies them on reads. Values of release 0.1.0 have no code, and are accepted until
+ * {@link #refuseUnbound}. Safe for use by several threads.
  */
 public final class RowGuard {
   private final @Nullable RowBinding binding;
@@ -56,6 +57,11 @@ public final class RowGuard {
     refusing = true;
   }
 
+  /** Whether it has a key. */
+  boolean encrypts() {
+    return binding != null;
+  }
+
   /** Whether values without a code may remain. */
   boolean binds() {
     return binding != null && !refusing;
@@ -96,6 +102,18 @@ public final class RowGuard {
     } catch (ForgedRowException forged) {
       listener.accept(RowName.of(key));
       throw forged;
+    }
+  }
+
+  /** A value for a count, which must go on past a forged row: that has no bytes here. */
+  byte[] forCounting(byte[] key, byte[] stored) {
+    var known = binding;
+    try {
+      return known != null && RowBinding.isEncrypted(stored)
+          ? known.open(key, stored)
+          : RowBinding.unchecked(stored);
+    } catch (CorruptRowException forged) {
+      return new byte[0];
     }
   }
 

@@ -61,6 +61,7 @@ final class RowInstallation {
         var database = RowDatabase.open(folder, cache.blocks);
         var write = new WriteOptions().setDisableWAL(true);
         var batch = new WriteBatch()) {
+      new RowConversion(guard, write).load(database.rocks);
       var counters = new BucketCounters(guard, write);
       var position =
           RowSnapshot.read(

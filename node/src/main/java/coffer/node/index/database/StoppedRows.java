@@ -91,8 +91,8 @@ public final class StoppedRows implements AutoCloseable {
   }
 
   /**
-   * Gives each row that is authentic under one key its code under another. Other rows stay as they
-   * are, so that a forged one does not become authentic.
+   * Encrypts each row that is authentic under one key under another. Other rows stay as they are,
+   * so that a forged one does not become authentic.
    *
    * @param progress receives the number of rows seen so far, now and then and at the end
    */

@@ -156,7 +156,7 @@ final class UploadCounters {
             rocks,
             parts,
             (key, part) -> {
-              bytes[0] += CountedUpload.partBytes(part);
+              bytes[0] += CountedUpload.partBytes(guard.forCounting(key, part));
               read++;
             });
         set(parts, Optional.of(bytes[0]), new QuotaUse(bytes[0], 1));
@@ -175,7 +175,8 @@ final class UploadCounters {
               ? size(key)
               : Optional.<Long>empty();
       if (size.isPresent()) {
-        long more = bytes(row) - bytes(Optional.ofNullable(rocks.get(key)));
+        var before = Optional.ofNullable(rocks.get(key)).map(part -> guard.forCounting(key, part));
+        long more = bytes(row) - bytes(before);
         set(key, Optional.of(size.get() + more), new QuotaUse(more, 0));
       }
     }

@@ -1,6 +1,7 @@
 package coffer.node.index.erasure;
 
 import coffer.kms.stage.Backoff;
+import coffer.node.index.database.RowConversion;
 import coffer.node.index.database.TableErasure;
 import coffer.node.index.record.ErasureScope;
 import coffer.node.index.row.RowKeys;
@@ -14,13 +15,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The worker that carries out the requests for erasure on this node: in tables and blob files,
  * logs, checkpoints and mirrors, in that order. It sleeps until a request arrives, or until the
- * rows of a group are replaced.
+ * rows of a group are replaced. Once the rows of an earlier release are encrypted, it erases their
+ * plaintext in the same way.
  */
 public final class Eraser implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Eraser.class);
@@ -35,12 +38,14 @@ public final class Eraser implements AutoCloseable {
   private static final int REST_FACTOR = 4;
 
   private static final Duration REST_MAX = Duration.ofHours(1);
+  private static final Duration LEVEL_POLL = Duration.ofSeconds(2);
   private static final Duration STOP_WAIT = Duration.ofSeconds(2);
 
   private final Erasures erasures;
   private final List<ErasedGroup> groups;
   private final Checkpoints checkpoints;
   private final Mirrors mirrors;
+  private final BooleanSupplier logsEncrypted;
   private final Worker worker;
 
   // Used by the worker alone, by System.nanoTime.
@@ -55,7 +60,13 @@ public final class Eraser implements AutoCloseable {
   }
 
   private Eraser(
-      Erasures erasures, List<ErasedGroup> groups, Path data, Mirrors mirrors, Workers workers) {
+      Erasures erasures,
+      List<ErasedGroup> groups,
+      Path data,
+      Mirrors mirrors,
+      BooleanSupplier logsEncrypted,
+      Workers workers) {
+    this.logsEncrypted = logsEncrypted;
     this.erasures = erasures;
     this.groups = groups;
     this.mirrors = mirrors;
@@ -66,10 +77,17 @@ public final class Eraser implements AutoCloseable {
   /**
    * @param groups the region first
    * @param data the folder that the node runs from
+   * @param logsEncrypted whether all nodes can read encrypted entries. Until then new plaintext
+   *     arrives in the logs, so that erasing the old would be in vain
    */
   public static Eraser start(
-      Erasures erasures, List<ErasedGroup> groups, Path data, Mirrors mirrors, Workers workers) {
-    var eraser = new Eraser(erasures, groups, data, mirrors, workers);
+      Erasures erasures,
+      List<ErasedGroup> groups,
+      Path data,
+      Mirrors mirrors,
+      BooleanSupplier logsEncrypted,
+      Workers workers) {
+    var eraser = new Eraser(erasures, groups, data, mirrors, logsEncrypted, workers);
     var keys = RowKeys.keyRing(ErasureScope.KEYS.rowId());
     var rows = RowKeys.keyRing(ErasureScope.ROWS.rowId());
     groups
@@ -82,10 +100,19 @@ public final class Eraser implements AutoCloseable {
               }
             });
     groups.forEach(group -> group.rows().onReload(eraser.worker::wake));
-    if (erasures.status().isPresent()) {
+    groups.forEach(group -> group.rows().onConversion(eraser.worker::wake));
+    if (erasures.status().isPresent() || eraser.hasPlaintext()) {
       eraser.worker.wake();
     }
     return eraser;
+  }
+
+  private boolean hasPlaintext() {
+    return groups.stream().anyMatch(group -> isUnerased(group.rows().conversion()));
+  }
+
+  private static boolean isUnerased(RowConversion.Progress conversion) {
+    return conversion.stage() == RowConversion.Stage.ERASING;
   }
 
   private Duration run() throws IOException {
@@ -94,9 +121,10 @@ public final class Eraser implements AutoCloseable {
             erasures.requested(ErasureScope.KEYS), erasures.requested(ErasureScope.ROWS));
     publish("");
     var done = progress("");
-    if (done.rows() == wanted.rows()) {
+    boolean plaintextDue = logsEncrypted.getAsBoolean() && hasPlaintext();
+    if (done.rows() == wanted.rows() && !plaintextDue) {
       if (done.keys() == wanted.keys()) {
-        return Worker.IDLE;
+        return hasPlaintext() ? LEVEL_POLL : Worker.IDLE;
       }
       var rest = Duration.ofNanos(restsUntil - System.nanoTime());
       if (rest.isPositive()) {
@@ -105,7 +133,7 @@ public final class Eraser implements AutoCloseable {
     }
     long begun = System.nanoTime();
     longWaitsNanos = 0;
-    erase(wanted);
+    erase(wanted, plaintextDue);
     long ended = System.nanoTime();
     restsUntil =
         ended + Math.min(REST_FACTOR * (ended - begun - longWaitsNanos), REST_MAX.toNanos());
@@ -115,12 +143,18 @@ public final class Eraser implements AutoCloseable {
     return Duration.ZERO;
   }
 
-  private void erase(TableErasure.Mark wanted) throws IOException {
+  private void erase(TableErasure.Mark wanted, boolean plaintextDue) throws IOException {
+    var converted = new ArrayList<Runnable>();
     var erased = new ArrayList<TableErasure>();
     for (var group : groups) {
       var tables = group.rows().erasure(this::await);
       var mark = tables.mark();
-      if (mark.rows() != wanted.rows()) {
+      var conversion = group.rows().conversion();
+      boolean plaintext = plaintextDue && isUnerased(conversion);
+      if (plaintext) {
+        converted.add(() -> group.rows().plaintextErased(conversion));
+      }
+      if (plaintext || mark.rows() != wanted.rows()) {
         group.catchUp(this::await);
         tables.eraseAll();
       } else if (group.equals(groups.getFirst()) && mark.keys() != wanted.keys()) {
@@ -137,6 +171,7 @@ public final class Eraser implements AutoCloseable {
     for (var tables : erased) {
       tables.setMark(wanted);
     }
+    converted.forEach(Runnable::run);
   }
 
   private Erasures.Progress progress(String waitsFor) throws IOException {
@@ -165,6 +200,7 @@ public final class Eraser implements AutoCloseable {
       }
       if (!named && System.nanoTime() - begun > LONG_WAIT.toNanos()) {
         named = true;
+        Worker.recordPosition("waits for " + cause);
         Worker.survive(() -> publish(cause));
       }
       LockSupport.parkNanos(POLLS.pause(polls).toNanos());

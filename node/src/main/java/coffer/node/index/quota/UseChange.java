@@ -71,7 +71,7 @@ record UseChange(QuotaUse total, long markers) {
     return row.map(
             value ->
                 new UseChange(
-                    new QuotaUse(sign * CountedObject.bytes(key[0], value, value.length), sign),
+                    new QuotaUse(sign * CountedObject.bytes(key[0], value), sign),
                     CountedObject.isMarker(key[0], value) ? sign : 0))
         .orElse(NONE);
   }

@@ -25,12 +25,11 @@ public record BucketCount(long objects, long bytes) {
     }
 
     /**
-     * The id in the value of a bucket's own row, with its code or without; zeros where the value is
-     * malformed, so that the bucket cannot be read either.
+     * The id in the value of a bucket's own row; zeros where the value is malformed, so that the
+     * bucket cannot be read either.
      */
-    public static BucketId ofBucket(byte[] stored) {
-      int from = RowBinding.headBytes(stored) + 1;
-      return stored.length < from + RowKeys.ID_BYTES ? new BucketId(0, 0) : at(stored, from);
+    public static BucketId ofBucket(byte[] value) {
+      return value.length < 1 + RowKeys.ID_BYTES ? new BucketId(0, 0) : at(value, 1);
     }
 
     /** The id of a bucket. */

@@ -7,9 +7,6 @@ import java.util.OptionalLong;
  * its value. They stand before all fields of variable length.
  */
 public final class CountedObject {
-  /** As many bytes of a value on disk as are ever needed. */
-  public static final int PREFIX_BYTES = 48;
-
   private static final int NUMBER_BITS = 63;
 
   private CountedObject() {}
@@ -33,43 +30,37 @@ public final class CountedObject {
     return key[0] < RowKeys.VERSION ? RowKeys.kind(RowKeys.VERSION) : new byte[0];
   }
 
-  /**
-   * The bytes of an object; 0 for a delete marker, and for a value that is malformed.
-   *
-   * @param value at least its first {@value #PREFIX_BYTES} bytes, with its code or without
-   * @param length of {@code value}, of which more may follow
-   */
-  public static long bytes(byte kind, byte[] value, int length) {
-    int at = RowBinding.headBytes(value) + 1;
+  /** The bytes of an object; 0 for a delete marker, and for a value that is malformed. */
+  public static long bytes(byte kind, byte[] value) {
+    int at = 1;
     if (kind == RowKeys.VERSION) {
-      if (at >= length || value[at] == 0) {
+      if (at >= value.length || value[at] == 0) {
         return 0;
       }
-      int row = after(value, at + 1, length);
+      int row = after(value, at + 1);
       at = row + 1;
     }
-    return number(value, at, length).orElse(0);
+    return number(value, at).orElse(0);
   }
 
-  /** Whether the row is a delete marker; the value is as for {@link #bytes}. */
+  /** Whether the row is a delete marker. */
   public static boolean isMarker(byte kind, byte[] value) {
-    int at = RowBinding.headBytes(value) + 1;
-    return kind == RowKeys.VERSION && at < value.length && value[at] == 0;
+    return kind == RowKeys.VERSION && value.length > 1 && value[1] == 0;
   }
 
   /** The end of the number that begins there. */
-  private static int after(byte[] value, int from, int length) {
+  private static int after(byte[] value, int from) {
     int at = from;
-    while (at < length && value[at] < 0) {
+    while (at < value.length && value[at] < 0) {
       at++;
     }
     return at + 1;
   }
 
-  private static OptionalLong number(byte[] value, int from, int length) {
+  private static OptionalLong number(byte[] value, int from) {
     long number = 0;
     int at = from;
-    for (int shift = 0; shift < NUMBER_BITS && at < length; shift += 7) {
+    for (int shift = 0; shift < NUMBER_BITS && at < value.length; shift += 7) {
       byte octet = value[at++];
       number |= (long) (octet & 0x7f) << shift;
       if (octet >= 0) {

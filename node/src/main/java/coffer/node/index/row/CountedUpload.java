@@ -37,11 +37,11 @@ public final class CountedUpload {
   /**
    * The bytes of a part; 0 for a value that is malformed.
    *
-   * @param extent the value of its row, with its code or without
+   * @param extent the value of its row
    */
   public static long partBytes(byte[] extent) {
     try {
-      return ExtentCodec.plainLength(RowBinding.unchecked(extent));
+      return ExtentCodec.plainLength(extent);
     } catch (CorruptRowException malformed) {
       return 0;
     }

@@ -10,6 +10,7 @@ import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.RowName;
+import coffer.node.index.row.StoredValues;
 import coffer.node.index.row.VersionRow;
 import coffer.node.runtime.rocksdb.DamagedDatabase;
 import coffer.node.runtime.scratch.Scratch;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
  */
 final class RowMerge {
   private final NewRows rows;
+  private final StoredValues values;
   private final RowBinding binding;
   private final Scratch scratch;
   private final ScratchTable loggedKeys;
@@ -38,9 +40,10 @@ final class RowMerge {
 
   private byte[] previousVersion = {};
 
-  RowMerge(NewRows rows, RowBinding binding, Scratch scratch) {
+  RowMerge(NewRows rows, StoredValues values, Scratch scratch) {
     this.rows = rows;
-    this.binding = binding;
+    this.values = values;
+    binding = values.bindings().getFirst();
     this.scratch = scratch;
     loggedKeys = scratch.table();
   }
@@ -101,7 +104,8 @@ final class RowMerge {
     // The node derives its counts and its list of blobs again.
     Predicate<byte[]> settled =
         key -> key[0] == RowKeys.META || isCopied(key[0]) || loggedKeys.contains(key);
-    for (var id : new Salvage(rows, settled, scratch, losses).from(tables).lostBucketIds()) {
+    for (var id :
+        new Salvage(rows, values, settled, scratch, losses).from(tables).lostBucketIds()) {
       var bucket = lostAndFound.apply(id);
       put(RowKeys.bucket(bucket.name()), BucketCodec.encode(bucket));
       losses.add(
@@ -127,7 +131,7 @@ final class RowMerge {
     previousVersion = versions;
     var bucketId = RowName.of(key).bucketId();
     var name = new String(RowKeys.versionName(key), StandardCharsets.UTF_8);
-    var object = VersionRow.decode(name, RowBinding.unchecked(stored)).object();
+    var object = values.readable(key, stored).flatMap(row -> VersionRow.decode(name, row).object());
     if (object.isPresent() && !rows.has(RowKeys.object(bucketId, name))) {
       var marker = RestoreDecision.markerAbove(object.get());
       put(RowKeys.version(bucketId, name, marker.version().order()), marker.encode());

@@ -4,9 +4,9 @@ import coffer.node.index.database.VitalRowFile;
 import coffer.node.index.database.VitalRows;
 import coffer.node.index.row.BucketCodec;
 import coffer.node.index.row.ObjectRow;
-import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.RowName;
+import coffer.node.index.row.StoredValues;
 import coffer.node.index.row.VersionRow;
 import coffer.node.runtime.rocksdb.DamagedDatabase;
 import coffer.node.runtime.scratch.Scratch;
@@ -17,17 +17,19 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Copies the intact rows of a damaged checkpoint into a new database. It needs no root key. */
+/** Copies the intact rows of a damaged checkpoint into a new database. */
 public final class Salvage implements DamagedDatabase.Visitor {
   /** Objects cannot be read without these rows, so an earlier state is better than none. */
   private static final List<String> KEY_ROWS = List.of("store-key", "key/", "key-v2/");
 
   private final NewRows rows;
+  private final StoredValues values;
   private final Predicate<byte[]> settled;
   private final Losses losses;
   private final ScratchTable usedGroups;
@@ -45,9 +47,11 @@ public final class Salvage implements DamagedDatabase.Visitor {
   /**
    * @param settled the keys whose state {@code rows} has already, from a better source
    */
-  Salvage(NewRows rows, Predicate<byte[]> settled, Scratch scratch, Losses losses)
+  Salvage(
+      NewRows rows, StoredValues values, Predicate<byte[]> settled, Scratch scratch, Losses losses)
       throws IOException {
     this.rows = rows;
+    this.values = values;
     this.settled = settled;
     this.losses = losses;
     usedGroups = scratch.table();
@@ -61,7 +65,8 @@ public final class Salvage implements DamagedDatabase.Visitor {
    * @param target an empty folder
    * @param report receives a sentence for each loss
    */
-  public static Result run(Path damaged, Path target, Scratch scratch, Consumer<String> report)
+  public static Result run(
+      Path damaged, Path target, StoredValues values, Scratch scratch, Consumer<String> report)
       throws IOException {
     try (var source = new DamagedDatabase(damaged);
         var rows = new NewRows(target)) {
@@ -70,7 +75,8 @@ public final class Salvage implements DamagedDatabase.Visitor {
       Predicate<Byte> copied = kind -> hasCopy && VitalRows.includes(kind);
       var losses =
           new Losses(report, Losses.RESTORED_KINDS.stream().filter(copied.negate()).toList());
-      var result = new Salvage(rows, key -> copied.test(key[0]), scratch, losses).from(source);
+      var result =
+          new Salvage(rows, values, key -> copied.test(key[0]), scratch, losses).from(source);
       rows.flush();
       return result;
     }
@@ -102,11 +108,9 @@ public final class Salvage implements DamagedDatabase.Visitor {
   }
 
   private void addBucket(byte[] key, byte[] stored, boolean kept) {
-    var id = BucketCodec.id(RowBinding.unchecked(stored));
-    losses.addBucket(id, RowKeys.nameIn(key));
-    if (kept) {
-      bucketIds.add(id);
-    }
+    var id = values.readable(key, stored).map(BucketCodec::id);
+    id.ifPresent(known -> losses.addBucket(known, RowKeys.nameIn(key)));
+    id.filter(_ -> kept).ifPresent(bucketIds::add);
   }
 
   private static boolean grantsAccess(byte[] key) {
@@ -130,20 +134,8 @@ public final class Salvage implements DamagedDatabase.Visitor {
 
   /** Removes the objects that lack an extent, and then the extents that belong to nothing. */
   private void removeIncompleteObjects() throws IOException {
-    rows.forEach(
-        RowKeys.kind(RowKeys.OBJECT),
-        (key, stored) ->
-            keepIfComplete(
-                key, ObjectRow.decode(RowName.of(key).name(), RowBinding.unchecked(stored))));
-    rows.forEach(
-        RowKeys.kind(RowKeys.VERSION),
-        (key, stored) -> {
-          var object =
-              VersionRow.decode(RowName.of(key).name(), RowBinding.unchecked(stored)).object();
-          if (object.isPresent()) {
-            keepIfComplete(key, object.get());
-          }
-        });
+    rows.forEach(RowKeys.kind(RowKeys.OBJECT), this::keepIfComplete);
+    rows.forEach(RowKeys.kind(RowKeys.VERSION), this::keepIfComplete);
     rows.forEach(
         RowKeys.kind(RowKeys.UPLOAD),
         (key, stored) -> {
@@ -158,6 +150,23 @@ public final class Salvage implements DamagedDatabase.Visitor {
             rows.delete(key);
           }
         });
+  }
+
+  private void keepIfComplete(byte[] key, byte[] stored) throws IOException {
+    var value = values.readable(key, stored);
+    if (value.isEmpty()) {
+      rows.delete(key);
+      losses.ofRow("left out, its row was changed on a disk", key);
+      return;
+    }
+    var name = RowName.of(key).name();
+    var object =
+        key[0] == RowKeys.OBJECT
+            ? Optional.of(ObjectRow.decode(name, value.get()))
+            : VersionRow.decode(name, value.get()).object();
+    if (object.isPresent()) {
+      keepIfComplete(key, object.get());
+    }
   }
 
   private void keepIfComplete(byte[] key, ObjectRow object) throws IOException {

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.BlockBasedTableConfig;
@@ -169,13 +169,15 @@ public final class DamagedDatabase implements AutoCloseable {
   }
 
   /** Visits the values of those keys of one table that may still exist. Blocks. */
-  public void forEachValueOf(Path table, Predicate<byte[]> keys, Consumer<byte[]> visitor)
+  public void forEachValueOf(Path table, Predicate<byte[]> keys, BiConsumer<byte[], byte[]> visitor)
       throws IOException {
     var scan = new TableScan(table);
     for (var entry = scan.next(); entry != null; entry = scan.next()) {
       if (!entry.isDeletion() && keys.test(entry.key())) {
-        Optional.ofNullable(lookUp(entry.key(), entry.value(folder).orElse(null)))
-            .ifPresent(visitor);
+        var value = lookUp(entry.key(), entry.value(folder).orElse(null));
+        if (value != null) {
+          visitor.accept(entry.key(), value);
+        }
       }
     }
   }

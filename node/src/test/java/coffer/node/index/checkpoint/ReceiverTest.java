@@ -10,6 +10,7 @@ import coffer.node.index.database.StoppedRows;
 import coffer.node.index.log.TestCluster;
 import coffer.node.index.row.RowKeys;
 import coffer.node.runtime.Folders;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.RandomAccessFile;
@@ -341,6 +342,15 @@ final class ReceiverTest {
     source.keys = new RowKeyring(source.keys.bindings(), () -> false);
     source.restart();
     assertFalse(behind.catchUp());
+  }
+
+  @Test
+  void releaseThatCannotDecryptRowsIsOfferedNoFiles() throws IOException {
+    var inClear = source.keys.accepted().getLast();
+    assertTrue(inClear.startsWith("b1"), inClear);
+    var answer = new ByteArrayOutputStream();
+    source.sender.answer("earlier", new Request.Checkpoint(0, List.of(inClear)), answer);
+    assertEquals(0, answer.size());
   }
 
   @Test

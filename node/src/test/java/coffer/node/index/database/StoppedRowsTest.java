@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.index.log.DamagedLogException;
 import coffer.node.index.row.ForgedRowException;
@@ -24,6 +25,8 @@ final class StoppedRowsTest {
   private static final int ROWS = 100_002;
   private static final byte[] VALUE = {1, 2, 3};
   private static final byte[] SECRET = RowKeys.keyRing("secret");
+  private static final byte[] EARLIER =
+      "an earlier secret".repeat(100).getBytes(StandardCharsets.US_ASCII);
 
   private static RowBinding binding(String letter) {
     return new RowBinding(letter.repeat(RowBinding.KEY_BYTES).getBytes(StandardCharsets.US_ASCII));
@@ -65,6 +68,7 @@ final class StoppedRowsTest {
   @Test
   void replacedSecretLeavesNoTraceInBlobFiles(@TempDir Path folder) throws Exception {
     var file = blobFileWithSecret(folder);
+    assertTrue(hasSecret(file));
 
     replaceSecret(folder);
 
@@ -95,7 +99,8 @@ final class StoppedRowsTest {
   }
 
   private static boolean hasSecret(Path file) throws Exception {
-    return Files.readString(file, StandardCharsets.ISO_8859_1).contains("earlier secret");
+    var stored = new String(binding("o").bind(SECRET, EARLIER), StandardCharsets.ISO_8859_1);
+    return Files.readString(file, StandardCharsets.ISO_8859_1).contains(stored.substring(100, 120));
   }
 
   @Test
@@ -112,12 +117,11 @@ final class StoppedRowsTest {
 
   /** A second long value keeps the file alive; two tables overlap, or they would only be moved. */
   private static Path blobFileWithSecret(Path folder) throws Exception {
-    var secret = "an earlier secret".repeat(100).getBytes(StandardCharsets.US_ASCII);
     var other = RowKeys.keyRing("other");
     try (var cache = new RowCache(1 << 20);
         var database = RowDatabase.open(folder, cache.blocks)) {
       for (int table = 0; table < 2; table++) {
-        database.rocks.put(SECRET, binding("o").bind(SECRET, secret));
+        database.rocks.put(SECRET, binding("o").bind(SECRET, EARLIER));
         database.rocks.put(other, binding("o").bind(other, new byte[2000]));
         database.flush();
       }

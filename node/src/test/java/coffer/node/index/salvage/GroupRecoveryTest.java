@@ -331,12 +331,19 @@ final class GroupRecoveryTest {
       group.write(new RowChanges().delete(RowKeys.keyRing("iam-key/7")));
       group.rows.persist();
       group.write(new RowChanges().delete(RowKeys.keyRing("iam-key/8")));
-      assertTrue(Files.readString(copy, ISO_8859_1).contains("secret 8."));
+      assertTrue(hasSecret(copy, 8));
 
       group.rows.vitalRows().erase();
 
-      assertFalse(Files.readString(copy, ISO_8859_1).contains("secret 8."));
-      assertTrue(Files.readString(copy, ISO_8859_1).contains("secret 9."));
+      assertFalse(hasSecret(copy, 8));
+      assertTrue(hasSecret(copy, 9));
     }
+  }
+
+  private static boolean hasSecret(Path file, int number) throws IOException {
+    var stored =
+        SampleGroup.stored(
+            RowKeys.keyRing("iam-key/" + number), ("secret " + number + ".").getBytes(ISO_8859_1));
+    return Files.readString(file, ISO_8859_1).contains(new String(stored, ISO_8859_1));
   }
 }

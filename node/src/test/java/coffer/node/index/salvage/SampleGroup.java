@@ -15,6 +15,7 @@ import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.RowName;
+import coffer.node.index.row.StoredValues;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -56,7 +57,7 @@ final class SampleGroup implements AutoCloseable {
   /** Recovers a stopped group if it is damaged, and returns the report. */
   static List<String> recover(Path data) throws IOException {
     var report = new ArrayList<String>();
-    var keys = new GroupKeys(new RowBinding(KEY), ENTRIES, true);
+    var keys = new GroupKeys(new StoredValues(List.of(new RowBinding(KEY))), ENTRIES, true);
     try (var recovery = new GroupRecovery(data.resolve("rows"), log(data), keys)) {
       if (recovery.findDamage().isPresent()) {
         recovery.prepare(new LostAndFound("000000000000", "us-east-1", Samples.NOW), report::add);
@@ -64,6 +65,11 @@ final class SampleGroup implements AutoCloseable {
       }
     }
     return report;
+  }
+
+  /** A value as the files have it. */
+  static byte[] stored(byte[] key, byte[] value) {
+    return new RowBinding(KEY).bind(key, value);
   }
 
   static byte[] objectKey(int number) {

@@ -1,0 +1,29 @@
+package coffer.node.cluster.health;
+
+import coffer.node.cluster.status.Activity;
+import coffer.node.cluster.status.Activity.Kind;
+import coffer.node.index.database.RowConversion.Progress;
+import coffer.node.index.database.RowConversion.Stage;
+import java.util.List;
+import java.util.Optional;
+
+/** What a node has yet to do to the data of earlier releases, by the progress of its replicas. */
+final class ConversionWork {
+  private ConversionWork() {}
+
+  static Optional<Activity> encryption(List<Progress> replicas) {
+    if (replicas.stream().noneMatch(replica -> replica.stage() == Stage.ENCRYPTING)) {
+      return Optional.empty();
+    }
+    long seen = replicas.stream().mapToLong(Progress::seen).sum();
+    long all = replicas.stream().mapToLong(Progress::estimated).sum();
+    Integer percent = all == 0 ? null : (int) Math.min(99, 100.0 * seen / all);
+    return Optional.of(new Activity(Kind.ROW_ENCRYPTION.label(), percent, null, null, null));
+  }
+
+  static Optional<Activity> erasure(List<Progress> replicas) {
+    return replicas.stream().anyMatch(replica -> replica.stage() == Stage.ERASING)
+        ? Optional.of(new Activity(Kind.PLAINTEXT_ERASURE.label(), null, null, null, null))
+        : Optional.empty();
+  }
+}
