@@ -34,7 +34,11 @@ final class SealedRootKey {
 
   private SealedRootKey() {}
 
+  /**
+   * @throws RootKeyException if the passphrase breaks the {@link PassphraseRule}
+   */
   static byte[] seal(byte[] rootKey, char[] passphrase, SecureRandom random) {
+    PassphraseRule.require(passphrase);
     byte[] salt = new byte[PassphraseParameters.SALT_BYTES];
     random.nextBytes(salt);
     return seal(rootKey, passphrase, PassphraseParameters.recommended(salt), random);

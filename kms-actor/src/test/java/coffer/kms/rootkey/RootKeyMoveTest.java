@@ -57,7 +57,7 @@ final class RootKeyMoveTest {
             outside(Kind.TRANSIT, 2),
             new KeyFile(folder.resolve("given")),
             outside(Kind.PKCS11, 1),
-            new Passphrase("secret".toCharArray()),
+            new Passphrase("a long passphrase that is on no drive".toCharArray()),
             outside(Kind.KMS, 1),
             new GeneratedFile())) {
       RootKeyMove.run(from, to, data);
@@ -101,8 +101,8 @@ final class RootKeyMoveTest {
 
   @Test
   void onlyTheNewPassphraseOpensAfterAChangeWhichMayBeRepeated() {
-    var old = new Passphrase("old".toCharArray());
-    var next = new Passphrase("new".toCharArray());
+    var old = new Passphrase("the old words of the operator".toCharArray());
+    var next = new Passphrase("some new words, longer than before".toCharArray());
     var key = derivedBy(old);
     assertThrows(
         RootKeyException.class,

@@ -57,7 +57,7 @@ final class RootKeyRotationTest {
     var sources =
         List.of(
             GENERATED,
-            new Passphrase("secret".toCharArray()),
+            new Passphrase("a long passphrase that is on no drive".toCharArray()),
             new Outside(new OutsideSeal(new FakeWrappingKey(WrappingKey.Kind.KMS, 1))));
     var files = List.of(RootKeys.GENERATED_FILE, RootKeys.SEALED_FILE, RootKeys.WRAPPED_FILE);
     for (int at = 0; at < files.size(); at++) {

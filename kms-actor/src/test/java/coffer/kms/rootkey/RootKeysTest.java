@@ -75,14 +75,14 @@ final class RootKeysTest {
 
   @Test
   void passphraseOpensSealedKey() throws IOException {
-    byte[] first = derivedBy(new Passphrase("correct horse ü".toCharArray()));
-    assertArrayEquals(first, derivedBy(new Passphrase("correct horse ü".toCharArray())));
+    byte[] first = derivedBy(new Passphrase("correct horse battery ü".toCharArray()));
+    assertArrayEquals(first, derivedBy(new Passphrase("correct horse battery ü".toCharArray())));
     refused(new Passphrase("correct horse".toCharArray()), "wrong passphrase");
     refused(new Passphrase(new char[0]), "empty");
     byte[] sealed = Files.readAllBytes(data.resolve(RootKeys.SEALED_FILE));
     sealed[SealedRootKey.MEMORY_OFFSET] = 0x7F;
     PrivateFile.write(data.resolve(RootKeys.SEALED_FILE), sealed);
-    refused(new Passphrase("correct horse ü".toCharArray()), "damaged");
+    refused(new Passphrase("correct horse battery ü".toCharArray()), "damaged");
   }
 
   @Test
@@ -133,7 +133,7 @@ final class RootKeysTest {
 
   @Test
   void messagesContainNoSecret() throws IOException {
-    Passphrase passphrase = new Passphrase("s3cr3t-words".toCharArray());
+    Passphrase passphrase = new Passphrase("s3cr3t-words-of-a-test".toCharArray());
     assertFalse(passphrase.toString().contains("s3cr3t"));
     try (RootKey key = RootKeys.open(passphrase, data)) {
       assertEquals("RootKey[secret]", key.toString());

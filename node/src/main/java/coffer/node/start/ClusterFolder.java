@@ -1,5 +1,6 @@
 package coffer.node.start;
 
+import coffer.kms.rootkey.PassphraseRule;
 import coffer.kms.rootkey.RootKeySource;
 import coffer.kms.rootkey.RootKeys;
 import coffer.node.cluster.join.JoinClient;
@@ -123,6 +124,9 @@ public final class ClusterFolder implements LocalCluster.Commands {
       ClusterSettings.Join join,
       RootKeySource source,
       Clock clock) {
+    if (source instanceof RootKeySource.Passphrase(char[] characters)) {
+      PassphraseRule.require(characters);
+    }
     var reply = JoinClient.join(join.host(), join.port(), join.clusterId(), join.tokenToJoin());
     try {
       keep(folder, secrets, reply, source, clock);

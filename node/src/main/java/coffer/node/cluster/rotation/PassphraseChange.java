@@ -1,5 +1,6 @@
 package coffer.node.cluster.rotation;
 
+import coffer.kms.rootkey.PassphraseRule;
 import coffer.kms.rootkey.RootKeyMove;
 import coffer.kms.rootkey.RootKeySource.Passphrase;
 import coffer.kms.rootkey.RootKeys;
@@ -35,8 +36,9 @@ public final class PassphraseChange {
     var next = read(file, present);
     try (var folder = DataFolder.open(data, settings.zone())) {
       return RootKeyMove.changePassphrase(present, next, folder.path())
-          ? ("the root key has the new passphrase: start the node with it, and replace your copies"
-                  + " of %s, which the old one still opens")
+          ? ("the root key has the new passphrase: start the node with it, and make a backup. Until"
+                  + " then your backups need the old one, which still opens them and your copies"
+                  + " of %s")
               .formatted(sealed)
           : "the root key has the new passphrase already";
     }
@@ -55,6 +57,7 @@ public final class PassphraseChange {
       throw new StartException(
           option + " has the passphrase of COFFER_ROOT_PASSPHRASE, which must be the old one");
     }
+    PassphraseRule.require(line.toCharArray());
     return new Passphrase(line.toCharArray());
   }
 }

@@ -277,7 +277,7 @@ final class JoinTest {
 
   @Test
   void passphraseOpensRootKeyOnEachNode() {
-    var source = new RootKeySource.Passphrase("correct horse".toCharArray());
+    var source = new RootKeySource.Passphrase("correct horse battery".toCharArray());
     assertSameKey(source, source);
     var wrong = new RootKeySource.Passphrase("wrong".toCharArray());
     var dir = folder.resolve("wrong");
