@@ -118,7 +118,7 @@ SINGLE = {
         AcknowledgeDrops AddDrive ApplyLayout CancelDecommission CancelIndexNodes CancelJob ConfirmClock CreateAccount CreateTarget
         DeleteBucketQuota DeleteTarget DescribeKeyRetirement DescribeTarget DescribeTargets DrainDrive EndMaintenance GetBucketQuota
         GetBucketReplicationStatus GetEndpoint GetPermissions ListDrives ListJobs ListMaintenance ListNodes ListQuarantine ListWorkers
-        PlanLayout PurgeTarget PutBucketQuota RemoveDrive ReplaceAccountRootKey ReplaceDrive ResumeAccount ResumeStore ResumeSweep
+        PlanLayout PurgeTarget PutBucketQuota RecordRootKeyExport RemoveDrive ReplaceAccountRootKey ReplaceDrive ResumeAccount ResumeStore ResumeSweep
         ResyncBucketReplication SetIndexNodes StartDecommission StartMaintenance SuspendAccount TestTarget UpdateAccountLimit
         UpdateAccountQuota UpdateTarget""",
     "coffer": """
@@ -127,7 +127,7 @@ SINGLE = {
         drive.remove drive.replace history index.cancel index.set init job.cancel job.list lab.clock lab.down lab.faults lab.heal
         lab.inject lab.reset lab.run lab.status lab.up layout.apply layout.plan login maintenance.end maintenance.show
         maintenance.start quarantine.list quarantine.resume quota.remove quota.set quota.show replication.resync replication.status
-        restore resume root-key.move root-key.passphrase root-key.rotate root-key.status serve target.acknowledge target.add
+        restore resume root-key.export root-key.move root-key.passphrase root-key.rotate root-key.status serve target.acknowledge target.add
         target.list target.purge target.remove target.show target.test target.update token version""",
     "iam": """
         AddClientIDToOpenIDConnectProvider AddUserToGroup AttachGroupPolicy AttachRolePolicy AttachUserPolicy CreateAccessKey

@@ -74,7 +74,8 @@ final class BackupDamageIT {
   /** Ids are in the order of their seconds. */
   private static Manifest backup(Path place, int number) throws IOException {
     var clock = Clock.offset(Clock.systemUTC(), Duration.ofSeconds(number - 60));
-    return Backup.run(server::data, new FolderPlace(place), 1L << 32, clock, sentence -> {});
+    return Backup.run(server::data, new FolderPlace(place), 1L << 32, true, clock, sentence -> {})
+        .manifest();
   }
 
   private static List<String> problems(Path folder) throws IOException {

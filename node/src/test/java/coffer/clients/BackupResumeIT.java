@@ -108,7 +108,7 @@ final class BackupResumeIT {
   }
 
   private static Manifest backup(BackupPlace place) throws IOException {
-    return Backup.run(server::data, place, 1L << 40, CLOCK, QUIET);
+    return Backup.run(server::data, place, 1L << 40, true, CLOCK, QUIET).manifest();
   }
 
   /** The place of the shared backup, of whose packs so many can be read. */

@@ -1,6 +1,7 @@
 package coffer.node.backup;
 
 import coffer.kms.rootkey.RootKey;
+import coffer.kms.rootkey.RootKeys;
 import coffer.kms.stage.Reason;
 import coffer.node.backup.format.BlobIds;
 import coffer.node.backup.format.BlobList;
@@ -16,6 +17,7 @@ import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.place.BackupPlace.Content;
 import coffer.node.backup.place.PlaceFiles;
 import coffer.node.backup.service.FrozenIndexes;
+import coffer.node.backup.service.KeyCustody;
 import coffer.node.backup.service.NodeCall;
 import coffer.node.backup.service.NodeCall.Description;
 import coffer.node.backup.service.NodeCall.Frozen;
@@ -37,6 +39,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,6 +72,13 @@ public final class Backup {
       super(message);
     }
   }
+
+  /**
+   * A backup that was made.
+   *
+   * @param keyCustody unless the key is saved, the store has not counted it as a success
+   */
+  public record Made(Manifest manifest, KeyCustody keyCustody) {}
 
   private static final DateTimeFormatter ID =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
@@ -104,19 +114,21 @@ public final class Backup {
    *
    * @param data finds the folder of a running node, which changes when it restarts from a mirror
    * @param bytesPerSecond limit for reading from the node
+   * @param hasKey whether the operator says to have a copy of the root key
    * @param progress receives sentences about the progress, and the names of objects that no node
    *     could read
    * @throws IOException when it failed; earlier backups are as they were
    */
-  public static Manifest run(
+  public static Made run(
       Supplier<Path> data,
       BackupPlace place,
       long bytesPerSecond,
+      boolean hasKey,
       Clock clock,
       Consumer<String> progress)
       throws IOException {
     try {
-      return attempt(data.get(), place, bytesPerSecond, clock, progress);
+      return attempt(data.get(), place, bytesPerSecond, hasKey, clock, progress);
     } catch (DamagedReplicaException damaged) {
       progress.accept(damaged.getMessage() + ": taking the index from a mirror or another node");
     }
@@ -125,7 +137,7 @@ public final class Backup {
     int otherFailures = 0;
     while (true) {
       try {
-        return attempt(data.get(), place, bytesPerSecond, clock, progress);
+        return attempt(data.get(), place, bytesPerSecond, hasKey, clock, progress);
       } catch (IOException | StartException notYet) {
         boolean ofNode =
             notYet instanceof DamagedReplicaException
@@ -143,8 +155,13 @@ public final class Backup {
     }
   }
 
-  private static Manifest attempt(
-      Path data, BackupPlace place, long bytesPerSecond, Clock clock, Consumer<String> progress)
+  private static Made attempt(
+      Path data,
+      BackupPlace place,
+      long bytesPerSecond,
+      boolean hasKey,
+      Clock clock,
+      Consumer<String> progress)
       throws IOException {
     try (var node = NodeConnection.open(data)) {
       var about = node.call(new NodeCall.Describe(), Description.class);
@@ -158,20 +175,21 @@ public final class Backup {
                   : Scratch.temporary()) {
         var files = new PlaceFiles(place, scratch);
         var backup = new Backup(files, node, about, job, Pace.of(bytesPerSecond), clock);
-        var made = backup.copyAll(data, progress);
+        var copied = backup.copyAll(data, hasKey, progress);
+        var made = copied.manifest();
         held.requireHeld();
         lock.requireHeld();
         made.write(
             place, digest -> node.call(new NodeCall.Seal(digest, about.rootKey()), String.class));
         Copied.in(place).clear();
-        if (made.wasComplete() && about.checksIndex()) {
+        if (made.wasComplete() && copied.keyCustody().isSaved() && about.checksIndex()) {
           node.call(new NodeCall.Succeeded(new LastBackup(made.id(), made.time().toEpochMilli())));
         }
         backup.nameUnread(made, progress);
         for (var served : about.servedFolders()) {
           progress.accept("the backup leaves out the files of the served folder " + served);
         }
-        return made;
+        return copied;
       }
     }
   }
@@ -192,7 +210,7 @@ public final class Backup {
   }
 
   /** Copies all but the manifest, which it returns. */
-  private Manifest copyAll(Path data, Consumer<String> progress) throws IOException {
+  private Made copyAll(Path data, boolean hasKey, Consumer<String> progress) throws IOException {
     // First: the lists of a backup that was frozen later may lack blobs that this one needs.
     readBefore(progress);
     Copied.in(place).forEach(this::buildOn);
@@ -215,6 +233,9 @@ public final class Backup {
               : null;
       var missing = blobs.missing();
       var allMissing = missing.size() > Manifest.MISSING_MAX ? write(missing) : null;
+      // Hours may have passed, in which the key was exported or sealed again.
+      var now = node.call(new NodeCall.Describe(), Description.class);
+      var custody = hasKey && !now.keyCustody().isSaved() ? KeyCustody.EXPORTED : now.keyCustody();
       var manifest =
           new Manifest(
               Manifest.versionOf(about.rotating()),
@@ -224,17 +245,26 @@ public final class Backup {
               about.zone(),
               about.unbound(),
               about.rootKey(),
-              about.sealed(),
+              sealedOf(now),
               groups,
               blobs.count(),
               fileBytes + blobs.bytes(),
               firstOf(missing),
               data.toAbsolutePath().toString(),
               allMissing,
-              auditLogs);
+              auditLogs,
+              custody.isSaved() ? about.fingerprints() : List.of());
       requireStored(manifest);
-      return manifest;
+      return new Made(manifest, custody);
     }
+  }
+
+  /** The files as they were when the rows were saved, with the key as it is sealed at the end. */
+  private Map<String, byte[]> sealedOf(Description now) {
+    var sealed = new LinkedHashMap<>(about.sealed());
+    Optional.ofNullable(now.sealed().get(RootKeys.WRAPPED_FILE))
+        .ifPresent(wrapped -> sealed.put(RootKeys.WRAPPED_FILE, wrapped));
+    return sealed;
   }
 
   private StoredFile saveAuditPiece(SavedFile piece, Content plain) throws IOException {

@@ -2,6 +2,7 @@ package coffer.node.backup;
 
 import coffer.kms.rootkey.RootKey;
 import coffer.node.backup.format.Manifest;
+import coffer.node.backup.service.KeyCustody;
 import coffer.node.backup.service.NodeCall;
 import coffer.node.backup.service.NodeCall.Description;
 import coffer.node.backup.service.NodeSecrets;
@@ -40,8 +41,22 @@ public interface BackupKeys extends AutoCloseable {
     }
   }
 
+  /** Whether a node serves the folder, and knows that the backup's root key was exported. */
+  static boolean isExportedAt(Path data, Manifest manifest) {
+    try (var node = NodeConnection.find(data).orElse(null)) {
+      if (node == null) {
+        return false;
+      }
+      var about = node.call(new NodeCall.Describe(), Description.class);
+      return about.rootKey().equals(manifest.rootKey())
+          && about.keyCustody() == KeyCustody.EXPORTED;
+    } catch (IOException stopped) {
+      return false;
+    }
+  }
+
   /**
-   * @param rootKey closed with the result
+   * @param rootKey stays open
    */
   static BackupKeys of(RootKey rootKey) {
     return new BackupKeys() {
@@ -58,11 +73,6 @@ public interface BackupKeys extends AutoCloseable {
       @Override
       public String seal(String digest) {
         return new NodeSecrets(rootKey).seal(digest);
-      }
-
-      @Override
-      public void close() {
-        rootKey.close();
       }
     };
   }

@@ -6,6 +6,7 @@ import coffer.node.backup.format.Manifest;
 import coffer.node.backup.format.Manifest.StoredFile;
 import coffer.node.backup.format.PlaceLock;
 import coffer.node.backup.format.PlaceOwner;
+import coffer.node.backup.format.SavedKeys;
 import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.place.PlaceFiles;
 import coffer.node.runtime.scratch.Scratch;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -43,8 +45,14 @@ public final class Prune {
    * What was deleted.
    *
    * @param lastSound a backup that was due, but stays because no later one is sound
+   * @param keptForKey backups that were due, but stay because others lack their root key
    */
-  public record Result(List<String> backups, int left, long bytes, @Nullable String lastSound) {}
+  public record Result(
+      List<String> backups,
+      int left,
+      long bytes,
+      @Nullable String lastSound,
+      List<String> keptForKey) {}
 
   private Prune(PlaceFiles files) {
     this.place = files.place();
@@ -96,7 +104,7 @@ public final class Prune {
       if (ids.isEmpty()) {
         // The next backup goes on with what an interrupted one has copied.
         place.clean();
-        return new Result(List.of(), 0, 0, null);
+        return new Result(List.of(), 0, 0, null, List.of());
       }
       // Not read, so that a damaged one can go.
       var due = new TreeSet<>(due(ids, keep, Optional.empty(), id -> Instant.MAX, clock.instant()));
@@ -114,6 +122,10 @@ public final class Prune {
       if (lastSound.isPresent()) {
         made.put(lastSound.get(), Manifest.of(place, lastSound.get()).time());
       }
+      var keptForKey = prune.toKeepForKeys(made.navigableKeySet(), due);
+      for (var id : keptForKey) {
+        made.put(id, Manifest.of(place, id).time());
+      }
       for (var id : made.keySet()) {
         prune.keep(Manifest.of(place, id));
       }
@@ -122,7 +134,7 @@ public final class Prune {
       if (!due.isEmpty()) {
         prune.requireRestorable(Manifest.of(place, made.lastKey()), packs);
       }
-      lastSound.ifPresent(due::remove);
+      due.removeAll(made.keySet());
       // Reading a large place takes long.
       lock.requireHeld();
       for (var id : due) {
@@ -132,8 +144,29 @@ public final class Prune {
       prune.deletedBytes += packs.delete(lock, prune.never);
       prune.files.now().dropStaleFindings();
       place.clean();
-      return new Result(List.copyOf(due), made.size(), prune.deletedBytes, lastSound.orElse(null));
+      return new Result(
+          List.copyOf(due), made.size(), prune.deletedBytes, lastSound.orElse(null), keptForKey);
     }
+  }
+
+  /**
+   * The due backups without which no sound backup with a saved root key would be left, or which
+   * alone have the key of one that stays.
+   */
+  private List<String> toKeepForKeys(NavigableSet<String> staying, NavigableSet<String> due)
+      throws IOException {
+    var keys = SavedKeys.in(place);
+    var kept = new TreeSet<>(staying);
+    if (!staying.stream().allMatch(keys::hasKeyOf)) {
+      SoundBackups.toKeep(files, withKey(staying, keys), withKey(due, keys)).ifPresent(kept::add);
+    }
+    kept.addAll(keys.neededBy(kept));
+    kept.removeAll(staying);
+    return List.copyOf(kept);
+  }
+
+  private static NavigableSet<String> withKey(NavigableSet<String> ids, SavedKeys keys) {
+    return new TreeSet<>(ids.stream().filter(keys::hasKeyOf).toList());
   }
 
   /** Notes the files and blobs of a backup that stays. */

@@ -1,19 +1,18 @@
 package coffer.node.cli;
 
 import coffer.admin.AdminException;
-import coffer.kms.rootkey.RootKeySource;
-import coffer.kms.rootkey.RootKeys;
 import coffer.kms.stage.Reason;
 import coffer.node.admin.FolderStatus;
 import coffer.node.backup.Backup;
 import coffer.node.backup.Prune;
 import coffer.node.backup.Verification;
 import coffer.node.backup.format.Manifest;
+import coffer.node.backup.format.SavedKeys;
 import coffer.node.backup.place.BackupPlace;
+import coffer.node.backup.service.KeyCustody;
 import coffer.node.cli.option.FolderOptions;
 import coffer.node.cli.option.LocalOnly;
 import coffer.node.cluster.status.StatusPage;
-import coffer.node.config.NodeSettings;
 import coffer.node.config.OptionNumber;
 import coffer.node.config.Quantities;
 import coffer.node.config.StartException;
@@ -21,7 +20,6 @@ import coffer.node.config.UserPath;
 import coffer.node.runtime.Count;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -46,7 +44,8 @@ import picocli.CommandLine.Option;
     },
     description = {
       "Backs up a running node, or the whole cluster that it belongs to. Backups are incremental.",
-      "A backup does not contain the root key: keep a copy of it elsewhere."
+      "A backup contains the root key only if a passphrase or an external key seals it. Otherwise"
+          + " it exits with 1 until coffer root-key export has been run."
     },
     subcommands = {
       BackupCommand.ListBackups.class,
@@ -135,20 +134,21 @@ final class BackupCommand implements Runnable {
   }
 
   private void make(BackupPlace named) throws IOException {
-    var settings = folder.settings();
-    var made =
+    var result =
         Backup.run(
             () -> folder.settings().data(),
             named,
             Quantities.rate("--limit", limit),
+            KeyAdvice.isDeclaredSaved(System.getenv()),
             Clock.systemUTC(),
             place::tell);
+    var made = result.manifest();
     place.print(
         Summary.of(Manifest.of(named, made.id())),
         "coffer: backup %s in %s: %s, %s written"
             .formatted(made.id(), named, Count.of(made.blobs(), "new blob"), size(made.bytes())));
     place.tell("it needs root key " + made.fingerprint());
-    place.tell(rootKeyAdvice(settings));
+    place.tell(KeyAdvice.of(result));
     if (made.hasDamagedIndex()) {
       throw new StartException(
           "the store's index is damaged, and so is this backup. To save what is intact, restore it"
@@ -166,6 +166,11 @@ final class BackupCommand implements Runnable {
           "the store has two histories, and the backup has only one: see coffer status, and prune"
               + " no backups");
     }
+    if (!result.keyCustody().isSaved()) {
+      throw new StartException(
+          "the data is saved, but cannot be restored once this machine is lost: "
+              + KeyAdvice.wayOut(result.keyCustody()));
+    }
   }
 
   private static boolean hasTwoHistories(Path data) {
@@ -174,33 +179,6 @@ final class BackupCommand implements Runnable {
     } catch (AdminException earlierRelease) {
       return false;
     }
-  }
-
-  private static String rootKeyAdvice(NodeSettings settings) {
-    var kept =
-        switch (settings.rootKey()) {
-          case RootKeySource.KeyFile(var file) -> file.toString();
-          // The command needs no root key, and so may lack the node's passphrase or configuration.
-          case RootKeySource.GeneratedFile() -> rootKeyIn(settings.data());
-          case RootKeySource.Passphrase passphrase -> rootKeyIn(settings.data());
-          case RootKeySource.Outside outside -> rootKeyIn(settings.data());
-        };
-    if (Files.exists(settings.data().resolve(RootKeys.WRAPPED_FILE))) {
-      return "the backup contains the sealed root key, and cannot be read without the external key"
-          + " of root-key-seal";
-    }
-    return "the root key is not in the backup, which cannot be read without it: keep a copy of "
-        + kept
-        + " elsewhere";
-  }
-
-  private static String rootKeyIn(Path data) {
-    var generated = data.resolve(RootKeys.GENERATED_FILE);
-    var sealed = data.resolve(RootKeys.SEALED_FILE);
-    if (Files.exists(generated)) {
-      return generated.toString();
-    }
-    return Files.exists(sealed) ? sealed + " and its passphrase" : "the node's root-key-file";
   }
 
   @Command(name = "list", description = "Shows the backups.", modelTransformer = NoFolder.class)
@@ -280,10 +258,17 @@ final class BackupCommand implements Runnable {
       if (ids.isEmpty()) {
         throw new StartException("there are no backups in " + named);
       }
+      boolean declared = KeyAdvice.isDeclaredSaved(System.getenv());
       var keys =
           new VerifyKeys(
-              folder::settings, Optional.ofNullable(rootKey).map(UserPath::of), place::tell);
-      var found = Verification.run(named, ids, Clock.systemUTC(), keys::of, place::tell);
+              folder,
+              SavedKeys.in(named),
+              Optional.ofNullable(rootKey).map(UserPath::of),
+              place::tell);
+      Verification.Result found;
+      try (keys) {
+        found = Verification.run(named, ids, Clock.systemUTC(), keys::of, place::tell);
+      }
       if (!found.unopened().isEmpty()) {
         place.tell(
             "not checked without the root key: the seal and the content of the index of %s. Pass --data of a running node, or the root key as for coffer restore, which also gives the names of damaged objects"
@@ -295,6 +280,18 @@ final class BackupCommand implements Runnable {
                 + named
                 + " are damaged: the next backup copies the affected data again if the cluster"
                 + " still has it");
+      }
+      if (keys.lastRefusal().isPresent()) {
+        throw new StartException(
+            "the data is intact, but a restore of backup %s would fail: %s"
+                .formatted(ids.getLast(), keys.lastRefusal().get()));
+      }
+      if (!declared && !keys.unsaved().isEmpty()) {
+        throw new StartException(
+            ("the data is intact, but the backups lack root key %s, and no copy of it is known:"
+                    + " pass your copy with --root-key, or %s")
+                .formatted(
+                    String.join(" and ", keys.unsaved()), KeyAdvice.wayOut(KeyCustody.ON_MACHINE)));
       }
       place.print(
           found,
@@ -361,6 +358,9 @@ final class BackupCommand implements Runnable {
             "kept backup "
                 + gone.lastSound()
                 + ", because all later ones are incomplete or damaged");
+      }
+      for (var each : gone.keptForKey()) {
+        place.tell("kept backup " + each + ", because others that stay lack their root key");
       }
       gone.backups().forEach(each -> place.tell("deleted backup " + each));
       place.print(

@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
     description = {
       "Restores a backup into an empty data folder, or into the empty cluster of a running node.",
       "With --bucket it restores one bucket, or a part of it, into a cluster that is in use.",
-      "It needs the root key that the backup was made with."
+      "It needs the passphrase or external key that seals the root key, or else a copy of that key."
     })
 final class RestoreCommand implements Runnable {
   @Option(
@@ -67,7 +67,8 @@ final class RestoreCommand implements Runnable {
   @Option(
       names = "--root-key",
       paramLabel = "FILE",
-      description = "copy of the data folder's file root-key or, for a passphrase, root-key.sealed")
+      description =
+          "the file that coffer root-key export wrote, or a copy of root-key or root-key.sealed")
   private @Nullable String rootKey;
 
   @Option(

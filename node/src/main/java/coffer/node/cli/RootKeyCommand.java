@@ -1,5 +1,7 @@
 package coffer.node.cli;
 
+import coffer.node.cli.folder.KeyCopyPlace;
+import coffer.node.cli.folder.RootKeyExport;
 import coffer.node.cli.folder.RootKeyTransfer;
 import coffer.node.cli.option.FolderOptions;
 import coffer.node.cli.option.LocalOnly;
@@ -21,13 +23,15 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** The command {@code coffer root-key}. */
 @LocalOnly("it handles the root key")
 @Command(
     name = "root-key",
-    description = "Manages the root key. All actions except status need a stopped node.",
+    description = "Manages the root key. All actions except export and status need a stopped node.",
     subcommands = {
+      RootKeyCommand.Export.class,
       RootKeyCommand.Move.class,
       RootKeyCommand.Passphrase.class,
       RootKeyCommand.Rotate.class,
@@ -37,6 +41,32 @@ final class RootKeyCommand {
   private static final String NEW_PASSPHRASE =
       "file with the new passphrase, or - for the standard input; COFFER_ROOT_PASSPHRASE holds the"
           + " current one";
+
+  @Command(
+      name = "export",
+      description = {
+        "Writes a copy of the root key, and records that you have one.",
+        "A backup that does not contain the sealed key fails until then."
+      })
+  static final class Export implements Runnable {
+    @Parameters(
+        paramLabel = "FILE",
+        description = "a new file outside the store and its backups, or - for the standard output")
+    private String file = "";
+
+    @Mixin private FolderOptions folder = new FolderOptions();
+
+    @Override
+    public void run() {
+      var remarks = file.equals(RootKeyExport.PIPE) ? System.err : System.out;
+      new RootKeyExport(
+              folder.settings(),
+              KeyCopyPlace.of(folder.configuration()),
+              System.out,
+              text -> remarks.println("coffer: " + text))
+          .to(file, OffsetClock.system().instant());
+    }
+  }
 
   @Command(
       name = "move",

@@ -33,7 +33,7 @@ public final class IndexBackup {
 
   /** The rows of the key ring that are written without any client. */
   private static final Set<String> WRITTEN_WHEN_IDLE =
-      Set.of(KeyUseTable.START, StorePause.ROW, LastBackup.ROW);
+      Set.of(KeyUseTable.START, StorePause.ROW, LastBackup.ROW, ExportedKey.ROW);
 
   private final Map<String, IndexRows> rows;
   private final IndexCalls calls;

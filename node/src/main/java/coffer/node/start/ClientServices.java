@@ -22,6 +22,7 @@ import coffer.node.admin.JobRoutes;
 import coffer.node.admin.PauseRoutes;
 import coffer.node.admin.StatusRoutes;
 import coffer.node.admin.WorkerRoutes;
+import coffer.node.backup.service.KeyExports;
 import coffer.node.bucket.ShardedBucketKeys;
 import coffer.node.bucket.ShardedBuckets;
 import coffer.node.cluster.health.BacklogMetrics;
@@ -195,6 +196,8 @@ final class ClientServices {
     CredentialRoutes.addTo(admin, keys::rotateRootCredentials);
     var authority = NodeAuthority.addTo(admin, settings, base, rootKey, mirrors);
     var rekey = new NodeRekey(settings, base, keys, rootKey, authority, quarantine);
+    KeyExports.addTo(
+        admin, folder.path(), base.index().keyRing(), rootKey.fingerprint(), base.workers());
     StatusRoutes.addTo(admin, health::status);
     WorkerRoutes.addTo(admin, base.workers());
     PauseRoutes.addTo(admin, events.pause());

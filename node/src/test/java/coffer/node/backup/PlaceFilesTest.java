@@ -63,6 +63,7 @@ final class PlaceFilesTest {
             List.of(),
             null,
             null,
+            null,
             null);
     for (var table : tables) {
       place.write("tables/" + table, new byte[1]);

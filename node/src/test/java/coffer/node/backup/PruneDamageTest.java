@@ -72,6 +72,11 @@ final class PruneDamageTest {
   }
 
   private void backup(String id, String... blobs) throws IOException {
+    backup(id, "", List.of(), blobs);
+  }
+
+  private void backup(String id, String rootKey, List<String> savedKeys, String... blobs)
+      throws IOException {
     var bytes = ByteBuffer.allocate(BlobList.ENTRY_BYTES * blobs.length);
     for (var blob : blobs) {
       bytes.put(HexFormat.of().parseHex(blob)).putLong(1);
@@ -87,7 +92,7 @@ final class PruneDamageTest {
             "c",
             "z",
             false,
-            "",
+            rootKey,
             Map.of(),
             groups,
             0,
@@ -95,7 +100,8 @@ final class PruneDamageTest {
             List.of(),
             null,
             null,
-            null)
+            null,
+            savedKeys)
         .write(place, digest -> "seal");
   }
 
@@ -120,6 +126,27 @@ final class PruneDamageTest {
 
   private List<String> problems() throws IOException {
     return Verification.run(place, Manifest.ids(place), CLOCK).problems();
+  }
+
+  @Test
+  void newestBackupWhoseKeyIsSavedStaysUntilALaterOneHasIt() throws Exception {
+    backup("a", "old", List.of("old"));
+    backup("b", "old", List.of("old"));
+    backup("c", "new", List.of());
+    assertEquals(List.of("b"), prune(1).keptForKey());
+    assertEquals(List.of("b", "c"), Manifest.ids(place));
+
+    backup("d", "new", List.of("new", "old"));
+    assertEquals(List.of("b", "c"), prune(1).backups());
+  }
+
+  @Test
+  void backupThatAloneHasTheKeyOfAnotherStaysWithIt() throws Exception {
+    backup("a", "one", List.of("one"));
+    backup("b", "one", List.of());
+    backup("c", "other", List.of("other"));
+    assertEquals(List.of("a"), prune(2).keptForKey());
+    assertEquals(List.of("a", "b"), prune(1).backups());
   }
 
   @Test
@@ -192,6 +219,7 @@ final class PruneDamageTest {
             List.of(ONE),
             null,
             all,
+            null,
             null)
         .write(place, digest -> "seal");
 

@@ -40,6 +40,7 @@ final class SavedGroupsTest {
         List.of(),
         null,
         null,
+        null,
         null);
   }
 

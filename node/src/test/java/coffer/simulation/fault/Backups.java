@@ -57,7 +57,9 @@ final class Backups {
 
   private static Made backUp(long bytesPerSecond) throws IOException {
     long begun = Scheduler.current().nanos();
-    var manifest = Backup.run(Backups::data, PLACE, bytesPerSecond, Clock.systemUTC(), LOG::info);
+    var manifest =
+        Backup.run(Backups::data, PLACE, bytesPerSecond, true, Clock.systemUTC(), LOG::info)
+            .manifest();
     if (!manifest.wasComplete()) {
       throw new IOException("the backup is incomplete");
     }

@@ -39,6 +39,9 @@ import org.jspecify.annotations.Nullable;
  *     the keys; null in backups of earlier releases
  * @param allMissing the {@link BlobList} of all such blobs; null if {@code missing} has them all
  * @param auditLogs null in backups of earlier releases
+ * @param savedKeys the fingerprints of the root key and of those that it has replaced, if it is
+ *     sealed in this backup or the operator has a copy, and else none; null in backups of earlier
+ *     releases
  */
 public record Manifest(
     int version,
@@ -55,7 +58,8 @@ public record Manifest(
     List<String> missing,
     @Nullable String folder,
     @Nullable StoredFile allMissing,
-    @Nullable List<SavedLog> auditLogs) {
+    @Nullable List<SavedLog> auditLogs,
+    @Nullable List<String> savedKeys) {
   public static final int VERSION = 1;
 
   /** Of a backup with rows under earlier root keys, which earlier releases would leave out. */

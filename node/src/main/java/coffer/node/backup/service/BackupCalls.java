@@ -55,6 +55,7 @@ final class BackupCalls {
   private final GarbageHold hold;
   private final FrozenIndexes frozen;
   private final NodeSecrets secrets;
+  private final KeyForBackups ownKey;
   private final RestoreMark mark;
   private final RestoredBuckets buckets;
   private final PieceSearch search;
@@ -66,6 +67,7 @@ final class BackupCalls {
     frozen = new FrozenIndexes(node.data(), node.index().backup(), hold);
     groups = new GroupHolders(node.index()::directory, node.id(), node.others());
     secrets = new NodeSecrets(node.rootKey());
+    ownKey = KeyForBackups.read(node.settings().rootKey(), node.data());
     mark = new RestoreMark(node.index().keyRing());
     buckets = new RestoredBuckets(node.index());
     var calls =
@@ -299,6 +301,9 @@ final class BackupCalls {
   }
 
   private Description describe() throws IOException {
+    var sealed = ownKey.addedTo(secrets.sealed(node.data(), node.credentials()));
+    boolean exported =
+        KeyExports.has(node.data(), node.index().keyRing(), node.rootKey().fingerprint());
     return new Description(
         node.cluster(),
         node.id(),
@@ -307,7 +312,7 @@ final class BackupCalls {
         node.others().isEmpty(),
         node.index().backup().unbound(),
         secrets.recognition(),
-        secrets.sealed(node.data(), node.credentials()),
+        sealed,
         true,
         secrets.earlier(),
         node.rootKey().rotation().stage() != Rotation.Stage.DONE,
@@ -316,7 +321,8 @@ final class BackupCalls {
         true,
         groups.otherGroups(),
         node.servedFolders().get(),
-        true);
+        true,
+        ownKey.custody(sealed, exported));
   }
 
   /** How the blobs of general purpose buckets are stored. */

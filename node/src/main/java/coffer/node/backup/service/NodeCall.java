@@ -1,6 +1,7 @@
 package coffer.node.backup.service;
 
 import coffer.audit.AuditSurvey;
+import coffer.kms.rootkey.RootKey;
 import coffer.node.index.LastBackup;
 import coffer.node.index.NewIds;
 import coffer.node.index.ObjectRestore.Target;
@@ -15,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -224,6 +226,7 @@ public sealed interface NodeCall {
    * @param otherGroups the ids of the scopes of the groups that are not named like them
    * @param servedFolders the file systems whose files no backup has, as they are named to people
    * @param readsAuditLogs whether it knows {@link ListAuditLogs}; absent from earlier releases
+   * @param keyCustody whether the root key outlives the machine
    */
   record Description(
       String cluster,
@@ -242,12 +245,20 @@ public sealed interface NodeCall {
       boolean checksIndex,
       Map<String, String> otherGroups,
       List<String> servedFolders,
-      boolean readsAuditLogs) {
+      boolean readsAuditLogs,
+      KeyCustody keyCustody) {
 
     public Description {
       // Earlier releases send none.
       servedFolders = servedFolders == null ? List.of() : List.copyOf(servedFolders);
       otherGroups = otherGroups == null ? Map.of() : Map.copyOf(otherGroups);
+      keyCustody = keyCustody == null ? KeyCustody.ON_MACHINE : keyCustody;
+    }
+
+    /** The fingerprints of the root key and of those that it has replaced. */
+    public List<String> fingerprints() {
+      var earlier = Stream.ofNullable(earlierRootKeys).flatMap(List::stream);
+      return Stream.concat(Stream.of(rootKey), earlier).map(RootKey::fingerprint).toList();
     }
 
     /** Whether the node has that root key, as the present one or an earlier one. */

@@ -5,13 +5,16 @@ import coffer.kms.rootkey.RootKey;
 import coffer.kms.rootkey.RootKeySource;
 import coffer.kms.rootkey.RootKeys;
 import coffer.node.backup.format.Manifest;
+import coffer.node.backup.format.SavedKeys;
 import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.restore.Restore;
+import coffer.node.backup.service.KeyExports;
 import coffer.node.backup.service.NodeSecrets;
 import coffer.node.config.DataFolder;
 import coffer.node.config.HostFolder;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeSettings;
+import coffer.node.config.OffsetClock;
 import coffer.node.config.StartException;
 import coffer.node.folder.host.HostSecrets;
 import coffer.node.start.Node;
@@ -43,15 +46,42 @@ public final class FolderRestore {
   private final NodeSettings configured;
   private final HostFolder host;
 
+  /** The operator's copy of the root key, if that outlives the machine. */
+  private final Optional<Path> copy;
+
   private FolderRestore(
-      NodeSettings settings, HostFolder host, Manifest manifest, Optional<Path> rootKeyFile) {
+      NodeSettings settings,
+      HostFolder host,
+      Manifest manifest,
+      BackupRootKey key,
+      Optional<Path> keyFile) {
     configured = settings;
     this.host = host;
     data = settings.data();
     drives = new RestoredDrives(data, settings.drives());
     this.manifest = manifest;
     source = settings.rootKey();
-    key = new BackupRootKey(manifest, source, rootKeyFile);
+    this.key = key;
+    var places = new KeyCopyPlace(settings, host);
+    copy = keyFile.filter(file -> key.opensAnywhere() && places.objection(file).isEmpty());
+  }
+
+  private static FolderRestore of(
+      NodeSettings settings, HostFolder host, BackupPlace place, String id, Optional<Path> keyFile)
+      throws IOException {
+    var manifest = Manifest.of(place, id);
+    var key = BackupRootKey.open(manifest, SavedKeys.in(place), settings.rootKey(), keyFile);
+    key.requireFit();
+    return new FolderRestore(settings, host, manifest, key, keyFile);
+  }
+
+  /** A restore that was given the key shows that the operator has it. */
+  private void noteCopy() throws IOException {
+    if (copy.isPresent()) {
+      var file = copy.get().toAbsolutePath().toString();
+      var now = OffsetClock.system().instant().toString();
+      KeyExports.note(data, new KeyExports.Export(manifest.fingerprint(), file, now));
+    }
   }
 
   /**
@@ -72,7 +102,7 @@ public final class FolderRestore {
    * Restores a backup. Blocks.
    *
    * @param settings of the node that will serve the folder; asked again once the folder has a zone
-   * @param keyFile the operator's copy of the root key's file, if data folders have one
+   * @param keyFile the operator's copy of the root key, unless the backups have it
    * @param skipDamaged whether to go on without what the backup has lost
    * @throws IOException with a sentence; the folder is as empty as before, unless it has data that
    *     the next attempt goes on with
@@ -94,14 +124,18 @@ public final class FolderRestore {
     if (Files.exists(data.resolve(MARK)) && DataFolder.inUse(data)) {
       throw new StartException("another command is restoring into " + data);
     }
-    var restore = new FolderRestore(first, host, Manifest.of(place, id), keyFile);
+    var restore = of(first, host, place, id, keyFile);
     restore.drives.requireEmpty();
-    restore.key.open().close();
     boolean existed = Files.exists(data);
     var chosenZone = zone.orElse(restore.manifest.zone());
     var mark = "see coffer restore\n%s\n%s\n%s".formatted(id, chosenZone, restore.drives.lines());
     boolean resumable = false;
-    try {
+    try (var key = restore.key) {
+      if (key.isEarlier()) {
+        progress.accept(
+            "the restored store has the backup's root key %s, which its original has replaced"
+                .formatted(key.key().fingerprint()));
+      }
       var node = restore.resume(mark, settings, clock, progress);
       if (node.isEmpty()) {
         DurableFile.createFolders(data);
@@ -120,6 +154,7 @@ public final class FolderRestore {
       } finally {
         node.get().close();
       }
+      restore.noteCopy();
       Files.delete(data.resolve(MARK));
       DurableFile.forceFolder(data);
       if (!first.drives().isEmpty()) {
@@ -214,10 +249,12 @@ public final class FolderRestore {
       String id)
       throws IOException {
     requireEmpty(settings.data());
-    var restore = new FolderRestore(settings, host, Manifest.of(place, id), keyFile);
-    restore.key.open().close();
-    DurableFile.createFolders(settings.data());
-    restore.prepare(zone.orElse(restore.manifest.zone()));
+    var restore = of(settings, host, place, id, keyFile);
+    try (var _ = restore.key) {
+      DurableFile.createFolders(settings.data());
+      restore.prepare(zone.orElse(restore.manifest.zone()));
+      restore.noteCopy();
+    }
   }
 
   /**
@@ -254,9 +291,7 @@ public final class FolderRestore {
     try (var folder = DataFolder.open(data, zone, Optional.of(manifest.cluster()))) {
       var secrets = new HostSecrets(host, configured, folder);
       if (source instanceof RootKeySource.GeneratedFile) {
-        try (var given = key.open()) {
-          secrets.takeKey(given);
-        }
+        secrets.takeKey(key.key());
       } else {
         key.writeTo(data);
       }

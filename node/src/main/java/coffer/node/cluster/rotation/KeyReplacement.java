@@ -224,11 +224,13 @@ public record KeyReplacement(
         };
     progress.accept(
         switch (target) {
-          case GeneratedFile _ -> "keep a copy of " + file + " elsewhere, and start the node";
+          case GeneratedFile _ ->
+              "save the new key with coffer root-key export, and start the node";
           case Passphrase _ ->
-              "keep a copy of " + file + " elsewhere, and start the node with the new passphrase";
+              "start the node with the new passphrase, and keep the old one until the next backup";
           case KeyFile _ ->
-              "keep a copy of " + file + " elsewhere, name it in root-key-file, and start the node";
+              "name %s in root-key-file, save the new key with coffer root-key export, and start the node"
+                  .formatted(file);
           case Outside _ -> "start the node";
         });
     if (key.rotation().stage() != Stage.DONE) {
