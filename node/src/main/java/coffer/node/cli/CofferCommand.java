@@ -31,6 +31,9 @@ import picocli.CommandLine.Command;
       "                       PIN or token for the setting root-key-seal, if it is not in a file",
       "  COFFER_REGION        the region (default: us-east-1)",
       "  COFFER_DRIVES        folders of further drives, like --drive, separated by colons",
+      "  COFFER_HOST_FOLDER   folder for the root key and the root credentials, like --host-folder",
+      "  COFFER_ROOT_KEY_SAVED",
+      "                       true tells coffer backup that you keep a copy of the root key",
       "  COFFER_BUCKETS       buckets to create at the start, separated by commas",
       "  COFFER_SINGLE_NODE_ZONES",
       "                       true allows directory buckets in a zone that has one node of a"
