@@ -5,8 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.digest.Digests;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterAll;
@@ -71,6 +75,9 @@ final class EditedRowsIT {
     put(WHOLE, "versions");
     put(WHOLE, "versions");
     server.stop();
+    var printed = new ByteArrayOutputStream();
+    Digests.print(List.of(server.data()), new PrintStream(printed, true, StandardCharsets.UTF_8));
+    assertTrue(printed.toString(StandardCharsets.UTF_8).contains("rows zone "), "keys of groups");
     try (var rows = new StoredRows(server.data())) {
       assertEquals(0, rows.unencrypted());
       rows.swap(rows.key(StoredRows.OBJECT, "swapped/1"), rows.key(StoredRows.OBJECT, "swapped/2"));

@@ -13,7 +13,7 @@ import coffer.node.backup.place.FolderPlace;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.StartException;
-import coffer.node.index.RowContents;
+import coffer.node.digest.Digests;
 import coffer.node.runtime.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -302,7 +302,7 @@ final class IndexNodesRecoveryIT {
   /** The blobs that the rows of a stopped node name. */
   private static Set<String> blobsOf(StartedServer node, String group) {
     var blobs = new HashSet<String>();
-    RowContents.visit(node.data().resolve("index").resolve(group), blobs::add);
+    Digests.rows(new RotatedFolder(node.data()).settings(), group, blobs::add);
     return blobs;
   }
 

@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.StartException;
-import coffer.node.index.RowContents;
+import coffer.node.digest.Digests;
 import coffer.node.runtime.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -110,10 +110,11 @@ final class SnapshotIT {
     JoinedNodes.startAgain(List.of(outdated, restored));
     put(outdated, "later");
 
-    var rows = RowContents.visit(witness.data().resolve("index/region"), _ -> {});
+    var rows = Digests.rows(new RotatedFolder(witness.data()).settings(), "region", _ -> {});
     var refusal = assertThrows(StartException.class, witness::startAgain).getMessage();
     assertTrue(refusal.contains("has diverged"), refusal);
-    assertEquals(rows, RowContents.visit(witness.data().resolve("index/region"), _ -> {}));
+    assertEquals(
+        rows, Digests.rows(new RotatedFolder(witness.data()).settings(), "region", _ -> {}));
     assertTrue(isDiverged(StatusPage.ask(outdated.endpoint())));
     var check = Coffer.run("check", "--deep", "--data", outdated.data().toString());
     assertTrue(check.contains("have diverged") && check.endsWith("exit 1"), check);

@@ -11,8 +11,6 @@ import coffer.node.backup.place.PlaceFiles;
 import coffer.node.config.DataFolder;
 import coffer.node.index.SavedIndex;
 import coffer.node.index.SavedName;
-import coffer.node.index.row.RowBinding;
-import coffer.node.index.row.StoredValues;
 import coffer.node.index.salvage.Salvage;
 import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.Scope;
@@ -144,8 +142,7 @@ public final class SavedGroups implements AutoCloseable {
   }
 
   private SavedIndex open(Group group) throws IOException {
-    var values =
-        new StoredValues(keys.rowKeys(group.name()).stream().map(RowBinding::new).toList());
+    var rowKeys = keys.rowKeys(group.name());
     var database = newFolder();
     var damage = new ArrayList<String>();
     for (var file : group.files()) {
@@ -153,7 +150,7 @@ public final class SavedGroups implements AutoCloseable {
     }
     if (damage.isEmpty()) {
       if (DamagedDatabase.listsAllTables(database)) {
-        return new SavedIndex(database, values);
+        return new SavedIndex(database, rowKeys);
       }
       damage.add("RocksDB's manifest was damaged before the backup");
     }
@@ -164,9 +161,9 @@ public final class SavedGroups implements AutoCloseable {
     }
     losses.get().accept("salvaging the index of " + group.name() + ": " + damage.getFirst());
     var rest = newFolder();
-    salvaged.put(group.name(), Salvage.run(database, rest, values, scratch, losses.get()));
+    salvaged.put(group.name(), Salvage.run(database, rest, rowKeys, scratch, losses.get()));
     DataFolder.delete(database);
-    return new SavedIndex(rest, values);
+    return new SavedIndex(rest, rowKeys);
   }
 
   private Path newFolder() throws IOException {

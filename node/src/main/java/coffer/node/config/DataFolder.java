@@ -282,6 +282,11 @@ public final class DataFolder implements AutoCloseable {
     return ClusterId.isCodedFromBirth(identity.cluster());
   }
 
+  /** The zone of the node, which never changes. */
+  public String zone() {
+    return identity.zone();
+  }
+
   /** The id of the node: 32 hex digits, unique to this folder. */
   public String nodeId() {
     return identity.node();

@@ -1,16 +1,21 @@
 package coffer.node.digest;
 
+import coffer.kms.rootkey.RootKeys;
+import coffer.node.cluster.rotation.FolderBinding;
+import coffer.node.config.DataFolder;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
+import coffer.node.config.NodeSettings;
 import coffer.node.folder.mirror.Home;
 import coffer.node.index.RowContents;
 import coffer.node.peer.placement.GroupDirectory;
+import coffer.node.peer.placement.Scope;
 import coffer.node.storage.disk.BlobContents;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +28,9 @@ import java.util.stream.Stream;
  * run SHARD CELLS SHA256 FOLD  a shard; see {@link BlobContents}
  * drive NUMBER                 the lines after it are of a further drive, from 2
  * </pre>
+ *
+ * <p>The rows need the root key, which it finds as a node does, by the variables of its
+ * environment.
  */
 public final class Digests {
   private Digests() {}
@@ -43,19 +51,33 @@ public final class Digests {
   }
 
   /** The folder that the node ran from. The others have the latest writes only in their logs. */
-  private static Path home(List<Path> drives) {
+  private static NodeSettings home(List<Path> drives) {
     var paths = drives.stream().map(drive -> drive.toAbsolutePath().toString()).toList();
     var options = NodeOptions.ofFolder(paths.getFirst(), null, paths.subList(1, paths.size()));
-    return Home.find(NodeConfiguration.of(options, Map.of()).settings()).data();
+    return Home.find(NodeConfiguration.of(options, System.getenv()).settings());
   }
 
-  private static void printRows(Path home, PrintStream out) {
+  private static void printRows(NodeSettings home, PrintStream out) {
     for (var group : List.of("region", GroupDirectory.OBJECTS, "zone")) {
-      var folder = home.resolve("index").resolve(group);
-      if (Files.isDirectory(folder)) {
-        var rows = RowContents.visit(folder, blob -> out.println("refers " + group + " " + blob));
+      if (Files.isDirectory(home.data().resolve("index").resolve(group))) {
+        var rows = rows(home, group, blob -> out.println("refers " + group + " " + blob));
         out.println("rows " + group + " " + rows.applied() + " " + rows.digest());
       }
+    }
+  }
+
+  /**
+   * As {@link RowContents#visit}, with the node's root key.
+   *
+   * @param name of the group's folder
+   */
+  public static RowContents rows(NodeSettings node, String name, Consumer<String> blobs) {
+    var data = node.data();
+    var group =
+        name.equals("zone") ? new Scope.Zone(DataFolder.openUnlocked(data).zone()).id() : name;
+    try (var rootKey = RootKeys.open(node.rootKey(), data)) {
+      return RowContents.visit(
+          data.resolve("index").resolve(name), group, new FolderBinding(rootKey, data), blobs);
     }
   }
 

@@ -65,6 +65,11 @@ final class BoundRows implements AutoCloseable {
    * root key, then under the earlier ones. None where rows are not authenticated.
    */
   List<RowBinding> bindings(String group) {
+    return rowKeys(group).stream().map(RowBinding::new).toList();
+  }
+
+  /** The keys of the {@link #bindings}. */
+  List<byte[]> rowKeys(String group) {
     var purpose = IndexBackup.rowKeyPurpose(group);
     var keys = new ArrayList<byte[]>();
     key.ifPresent(
@@ -72,7 +77,7 @@ final class BoundRows implements AutoCloseable {
           keys.add(known.derive(purpose, RowBinding.KEY_BYTES));
           keys.addAll(known.deriveEarlier(purpose, RowBinding.KEY_BYTES));
         });
-    return keys.stream().map(RowBinding::new).toList();
+    return keys;
   }
 
   /** The keys by which a group's rows are verified when another node sends their files. */

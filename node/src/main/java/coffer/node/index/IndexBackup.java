@@ -20,6 +20,7 @@ import coffer.store.bucket.BucketKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -191,8 +192,12 @@ public final class IndexBackup {
         this::of, calls, values, (key, stored) -> open(values, unbound, key, stored));
   }
 
-  /** Reads a group's saved rows, which may be under an earlier root key. */
-  public StoredValues values(String group) {
+  /** The keys of a group's saved rows, which may be under an earlier root key. */
+  public List<byte[]> rowKeys(String group) {
+    return bound.rowKeys(group);
+  }
+
+  private StoredValues values(String group) {
     return new StoredValues(bound.bindings(group));
   }
 

@@ -8,7 +8,6 @@ import coffer.node.index.call.StandaloneCalls;
 import coffer.node.index.checkpoint.Installation;
 import coffer.node.index.database.IndexRows;
 import coffer.node.index.database.RowCache;
-import coffer.node.index.database.RowConversion;
 import coffer.node.index.database.RowDamage;
 import coffer.node.index.database.RowScrubber;
 import coffer.node.index.database.SpaceReclaim;
@@ -22,6 +21,7 @@ import coffer.node.index.log.LogApplier;
 import coffer.node.index.log.PeerTransport;
 import coffer.node.index.log.ReplicatedLog;
 import coffer.node.index.log.ReplicatedLogs;
+import coffer.node.index.record.ConversionProgress;
 import coffer.node.index.row.RowKeys;
 import coffer.node.peer.AddressBook;
 import coffer.node.peer.Member;
@@ -158,7 +158,8 @@ public final class IndexNode implements AutoCloseable {
         BlobCollector.PAUSE,
         "garbage in the index",
         () -> rows.values().forEach(IndexRows::reviewGarbage));
-    bound.start(rows, room.forChanges(), workers);
+    // A store that only reads would convert its rows into a temporary folder.
+    bound.start(rows, () -> !readOnly && room.forChanges().getAsBoolean(), workers);
     usages =
         new CountedBuckets(
             rows, () -> !buckets.elsewhere(rows.keySet()).contains(GroupDirectory.OBJECTS));
@@ -288,7 +289,7 @@ public final class IndexNode implements AutoCloseable {
   }
 
   /** How far each replica has converted the rows of earlier releases. Never blocks. */
-  public List<RowConversion.Progress> conversions() {
+  public List<ConversionProgress> conversions() {
     return rows.values().stream().map(IndexRows::conversion).toList();
   }
 

@@ -54,16 +54,18 @@ public final class SavedIndex implements AutoCloseable {
 
   /**
    * @param folder with the files of the checkpoint
+   * @param rowKeys as {@link IndexBackup#rowKeys}
    * @throws IOException when one is missing or damaged
    */
-  public SavedIndex(Path folder, StoredValues values) throws IOException {
-    this.values = values;
+  public SavedIndex(Path folder, List<byte[]> rowKeys) throws IOException {
+    values = StoredValues.under(rowKeys);
     rows = new SavedRows(folder);
   }
 
   /** Visits the blobs that the intact rows of one table name, in a checkpoint that is damaged. */
   public static void forBlobsOfDamaged(
-      Path table, StoredValues values, Consumer<Extent.Blob> visitor) throws IOException {
+      Path table, List<byte[]> rowKeys, Consumer<Extent.Blob> visitor) throws IOException {
+    var values = StoredValues.under(rowKeys);
     try (var database = new DamagedDatabase(table.resolveSibling(""))) {
       database.forEachValueOf(
           table,

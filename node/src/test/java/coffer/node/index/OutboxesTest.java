@@ -8,7 +8,6 @@ import coffer.kms.ring.KeyRing;
 import coffer.node.index.record.Samples;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
-import coffer.node.index.row.StoredValues;
 import coffer.store.bucket.Bucket;
 import coffer.store.event.Entry;
 import coffer.store.event.EventDocuments;
@@ -108,7 +107,7 @@ final class OutboxesTest {
       node.backup().checkpoint(BucketGroups.REGION, folder.resolve("saved"));
     }
     var restored = new RowChanges();
-    try (var saved = new SavedIndex(folder.resolve("saved"), new StoredValues(List.of()))) {
+    try (var saved = new SavedIndex(folder.resolve("saved"), List.of())) {
       saved.forEachDataBatchAfter(new byte[0], rows -> restored.addAll(RowChanges.decode(rows)));
       saved.forEachNameBatch("", rows -> restored.addAll(RowChanges.decode(rows)));
     }

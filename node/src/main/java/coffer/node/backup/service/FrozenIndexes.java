@@ -110,7 +110,7 @@ public final class FrozenIndexes {
     }
     Optional<byte[]> next = Optional.empty();
     var table = saved.resolve(call.table());
-    var values = index.values(call.group());
+    var rowKeys = index.rowKeys(call.group());
     try (var writer = new BlobList.Writer(list)) {
       Consumer<Extent.Blob> listed =
           blob -> {
@@ -120,13 +120,13 @@ public final class FrozenIndexes {
               throw new UncheckedIOException(failed);
             }
           };
-      try (var rows = new SavedIndex(saved, values)) {
+      try (var rows = new SavedIndex(saved, rowKeys)) {
         next =
             rows.forSomeBlobsOf(
                 table, after, call.after() == null ? Long.MAX_VALUE : STEP_BYTES, listed);
       } catch (IOException damaged) {
         // The backup finds the damage when it checks that file, which may be another table.
-        SavedIndex.forBlobsOfDamaged(table, values, listed);
+        SavedIndex.forBlobsOfDamaged(table, rowKeys, listed);
       }
     } catch (UncheckedIOException failed) {
       throw new IOException("cannot list the blobs of " + call.table(), failed.getCause());

@@ -6,6 +6,7 @@ import coffer.node.index.log.DamagedLogException;
 import coffer.node.index.log.LogApplier;
 import coffer.node.index.log.LogPosition;
 import coffer.node.index.log.LoggedEntries;
+import coffer.node.index.record.ConversionProgress;
 import coffer.node.index.row.CorruptRowException;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.PositionCodec;
@@ -241,9 +242,9 @@ public final class IndexRows implements LogApplier, AutoCloseable {
       return;
     }
     var changes = entryGuard.decode(entry, at.index(), applied.index());
-    if (entryGuard.isPlain(entry) && conversion().stage() == RowConversion.Stage.DONE) {
+    if (entryGuard.isPlain(entry) && conversion().stage() == ConversionProgress.Stage.DONE) {
       // A new replica in the cluster of an earlier release has such entries in its own log.
-      reach(RowConversion.Stage.ERASING, conversion());
+      reach(ConversionProgress.Stage.ERASING, conversion());
       conversions.forEach(Runnable::run);
     }
     while (!write(at, changes)) {
@@ -285,7 +286,7 @@ public final class IndexRows implements LogApplier, AutoCloseable {
    * @throws UncheckedIOException when they cannot be read or written
    */
   public boolean encryptNext() {
-    if (conversion().stage() != RowConversion.Stage.ENCRYPTING && !guard.binds()) {
+    if (conversion().stage() != ConversionProgress.Stage.ENCRYPTING && !guard.binds()) {
       return false;
     }
     if (writes.maintain("cannot encrypt the rows of an older release", conversion::encryptNext)) {
@@ -299,7 +300,7 @@ public final class IndexRows implements LogApplier, AutoCloseable {
   }
 
   /** How far the rows of older releases are. Never blocks. */
-  public RowConversion.Progress conversion() {
+  public ConversionProgress conversion() {
     return conversion.progress();
   }
 
@@ -313,13 +314,13 @@ public final class IndexRows implements LogApplier, AutoCloseable {
    *
    * @param before as it was when the erasure began; nothing is recorded if it has changed since
    */
-  public void plaintextErased(RowConversion.Progress before) {
-    reach(RowConversion.Stage.DONE, before);
+  public void plaintextErased(ConversionProgress before) {
+    reach(ConversionProgress.Stage.DONE, before);
     persist();
   }
 
   @SuppressWarnings("ReferenceEquality") // other rows may have come with an equal progress
-  private void reach(RowConversion.Stage stage, RowConversion.Progress before) {
+  private void reach(ConversionProgress.Stage stage, ConversionProgress before) {
     writes.maintain(
         "cannot write the index",
         rocks -> {
@@ -445,11 +446,11 @@ public final class IndexRows implements LogApplier, AutoCloseable {
       configuration.changing();
       configuration.changed(use.rocks().getLatestSequenceNumber());
       counters.replace();
-      boolean hadPlaintext = conversion().stage() != RowConversion.Stage.DONE;
+      boolean hadPlaintext = conversion().stage() != ConversionProgress.Stage.DONE;
       durable = opened();
-      if (hadPlaintext && conversion().stage() == RowConversion.Stage.DONE) {
+      if (hadPlaintext && conversion().stage() == ConversionProgress.Stage.DONE) {
         // The log and the checkpoints of this node have not been replaced.
-        conversion.set(use.rocks(), RowConversion.Stage.ERASING);
+        conversion.set(use.rocks(), ConversionProgress.Stage.ERASING);
         use.database().flush();
       }
       applied = durable;

@@ -1,5 +1,7 @@
 package coffer.node.index.database;
 
+import coffer.node.index.record.ConversionProgress;
+import coffer.node.index.record.ConversionProgress.Stage;
 import coffer.node.index.row.CorruptRowException;
 import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowKeys;
@@ -17,33 +19,15 @@ import org.rocksdb.WriteOptions;
  * travels with the tables to mirrors and other replicas. Without it, the conversion begins again.
  * Any thread may read the progress; all else needs exclusive write access.
  */
-public final class RowConversion {
+final class RowConversion {
   private static final byte[] KEY = {RowKeys.META, 2};
   private static final int VERSION = 1;
   private static final int ROWS = 512;
   private static final long BYTES = 256 << 10;
 
-  /** How far the files of a replica are. */
-  public enum Stage {
-    /** Some rows may be in the clear. */
-    ENCRYPTING,
-    /** All rows are encrypted, but the node's files may still have their earlier form. */
-    ERASING,
-    /** No file has a value in the clear. */
-    DONE
-  }
-
-  /**
-   * The state of the conversion.
-   *
-   * @param seen the number of rows that are done
-   * @param estimated the number of all rows when it began
-   */
-  public record Progress(Stage stage, long seen, long estimated) {}
-
   private final RowGuard guard;
   private final WriteOptions write;
-  private volatile Progress progress = new Progress(Stage.DONE, 0, 0);
+  private volatile ConversionProgress progress = new ConversionProgress(Stage.DONE, 0, 0);
 
   /** The key at which the encryption goes on. */
   private byte[] next = {};
@@ -54,7 +38,7 @@ public final class RowConversion {
   }
 
   /** A new instance after each change, and after each replacement of the rows. */
-  Progress progress() {
+  ConversionProgress progress() {
     return progress;
   }
 
@@ -67,7 +51,7 @@ public final class RowConversion {
     if (stored != null && RowBinding.isEncrypted(stored)) {
       try {
         decode(guard.reading().value(KEY, stored));
-        if (progress.stage != Stage.ENCRYPTING) {
+        if (progress.stage() != Stage.ENCRYPTING) {
           guard.refuseUnbound();
         }
         return;
@@ -80,13 +64,16 @@ public final class RowConversion {
     } else {
       next = new byte[0];
       progress =
-          new Progress(Stage.ENCRYPTING, 0, rocks.getLongProperty("rocksdb.estimate-num-keys"));
+          new ConversionProgress(
+              Stage.ENCRYPTING, 0, rocks.getLongProperty("rocksdb.estimate-num-keys"));
     }
   }
 
   private void decode(byte[] value) {
     var reader = new RowReader(value, VERSION);
-    var read = new Progress(stage(reader.flag(), reader.flag()), reader.long64(), reader.long64());
+    var read =
+        new ConversionProgress(
+            stage(reader.flag(), reader.flag()), reader.long64(), reader.long64());
     next = reader.bytes();
     reader.end();
     progress = read;
@@ -99,16 +86,20 @@ public final class RowConversion {
   /** Records a stage that follows the encryption. */
   void set(RocksDB rocks, Stage stage) throws RocksDBException {
     try (var batch = new WriteBatch()) {
-      commit(rocks, batch, new Progress(stage, progress.seen, progress.estimated), new byte[0]);
+      commit(
+          rocks,
+          batch,
+          new ConversionProgress(stage, progress.seen(), progress.estimated()),
+          new byte[0]);
     }
   }
 
-  private void commit(RocksDB rocks, WriteBatch batch, Progress reached, byte[] from)
+  private void commit(RocksDB rocks, WriteBatch batch, ConversionProgress reached, byte[] from)
       throws RocksDBException {
     if (guard.encrypts()) {
       var value = new RowWriter(VERSION, from.length + 32);
-      value.flag(reached.stage != Stage.ENCRYPTING).flag(reached.stage == Stage.DONE);
-      value.long64(reached.seen).long64(reached.estimated).bytes(from);
+      value.flag(reached.stage() != Stage.ENCRYPTING).flag(reached.stage() == Stage.DONE);
+      value.long64(reached.seen()).long64(reached.estimated()).bytes(from);
       batch.put(KEY, guard.toDisk(KEY, value.toBytes()));
       rocks.write(write, batch);
       next = from;
@@ -122,7 +113,7 @@ public final class RowConversion {
    * @return false when none is left
    */
   boolean encryptNext(RocksDB rocks) throws RocksDBException {
-    if (progress.stage != Stage.ENCRYPTING) {
+    if (progress.stage() != Stage.ENCRYPTING) {
       return false;
     }
     try (var reading = new ReadOptions().setFillCache(false);
@@ -140,7 +131,7 @@ public final class RowConversion {
       cursor.status();
       boolean more = cursor.isValid();
       var stage = more ? Stage.ENCRYPTING : Stage.ERASING;
-      var reached = new Progress(stage, progress.seen + rows, progress.estimated);
+      var reached = new ConversionProgress(stage, progress.seen() + rows, progress.estimated());
       commit(rocks, batch, reached, more ? cursor.key() : new byte[0]);
       return more;
     }

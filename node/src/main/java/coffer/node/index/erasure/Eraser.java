@@ -1,8 +1,8 @@
 package coffer.node.index.erasure;
 
 import coffer.kms.stage.Backoff;
-import coffer.node.index.database.RowConversion;
 import coffer.node.index.database.TableErasure;
+import coffer.node.index.record.ConversionProgress;
 import coffer.node.index.record.ErasureScope;
 import coffer.node.index.row.RowKeys;
 import coffer.node.runtime.Waiter;
@@ -111,8 +111,8 @@ public final class Eraser implements AutoCloseable {
     return groups.stream().anyMatch(group -> isUnerased(group.rows().conversion()));
   }
 
-  private static boolean isUnerased(RowConversion.Progress conversion) {
-    return conversion.stage() == RowConversion.Stage.ERASING;
+  private static boolean isUnerased(ConversionProgress conversion) {
+    return conversion.stage() == ConversionProgress.Stage.ERASING;
   }
 
   private Duration run() throws IOException {

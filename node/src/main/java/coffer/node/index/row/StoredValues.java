@@ -14,6 +14,11 @@ public record StoredValues(List<RowBinding> bindings) {
     bindings = List.copyOf(bindings);
   }
 
+  /** With the keys of {@link RowBinding}. */
+  public static StoredValues under(List<byte[]> rowKeys) {
+    return new StoredValues(rowKeys.stream().map(RowBinding::new).toList());
+  }
+
   /**
    * The value, if one of the keys vouches for it.
    *

@@ -66,8 +66,9 @@ public final class Salvage implements DamagedDatabase.Visitor {
    * @param report receives a sentence for each loss
    */
   public static Result run(
-      Path damaged, Path target, StoredValues values, Scratch scratch, Consumer<String> report)
+      Path damaged, Path target, List<byte[]> rowKeys, Scratch scratch, Consumer<String> report)
       throws IOException {
+    var values = StoredValues.under(rowKeys);
     try (var source = new DamagedDatabase(damaged);
         var rows = new NewRows(target)) {
       boolean hasCopy =
