@@ -249,6 +249,7 @@ TASKS = {
     "node/backup/HeldGarbage:* node/backup/format/* node/backup/service/*": {DATA: UPKEEP, METADATA: UPKEEP, WRITES: UPKEEP},
     """node/storage/* node/index/* node/cluster/* node/folder/* node/start/ClientServices:sweep node/object/lifecycle/Recoding:*
        node/object/lifecycle/Housekeeping:garbage node/object/lifecycle/Housekeeping:garbage-while-room-is-scarce
+       node/start/NodeChecksums:sealing-of-old-checksums
        node/start/AbandonedParts node/start/ClusterServices:* node/start/StandaloneHealing:starting-the-repair""":
         {DATA: UPKEEP, WRITES: UPKEEP, DELETES: UPKEEP},
     """audit/AuditShelf node/start/NodeAuditLogs:copies-of-audit-logs node/start/KeyServices:count-of-anonymous-calls

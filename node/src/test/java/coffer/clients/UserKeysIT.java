@@ -384,6 +384,29 @@ final class UserKeysIT {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"aws:kms", "aws:kms:dsse"})
+  void sealedChecksumsAreOpenedForEachRead(String mode) {
+    var key = newKey();
+    var sum =
+        root.putObject(
+                b -> b.bucket(GENERAL).key("sealed").serverSideEncryption(mode).ssekmsKeyId(key),
+                RequestBody.fromString("4711"))
+            .checksumCRC32();
+    assertEquals("6KpEdw==", sum);
+    var head =
+        root.headObject(b -> b.bucket(GENERAL).key("sealed").checksumMode(ChecksumMode.ENABLED));
+    assertEquals(sum, head.checksumCRC32());
+    var got =
+        root.getObjectAsBytes(
+            b -> b.bucket(GENERAL).key("sealed").checksumMode(ChecksumMode.ENABLED));
+    assertEquals(sum, got.response().checksumCRC32());
+    var attributes =
+        root.getObjectAttributes(
+            b -> b.bucket(GENERAL).key("sealed").objectAttributes(ObjectAttributes.CHECKSUM));
+    assertEquals(sum, attributes.checksum().checksumCRC32());
+  }
+
+  @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void denialStopsAUserWhoHasJustRead(boolean bucketKey) {
     var key = newKey();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import coffer.kms.envelope.ChecksumKey;
 import coffer.kms.envelope.DataKeys;
 import coffer.kms.envelope.KeyBinding;
 import coffer.kms.envelope.SealedKey;
@@ -119,6 +120,22 @@ final class KmsActorTest {
     var damaged = issued.wrapped().clone();
     damaged[20] ^= 1;
     refused(Code.InvalidCiphertextException, keys.open(under, damaged, BINDING, alice));
+  }
+
+  @Test
+  void checksumKeysNeedNoKmsCallAndEndWithTheKmsKey() {
+    var under = bucketKey();
+    var issued = get(keys.issue(under, BINDING, alice));
+    var sources = List.of(new ChecksumKey.Source(issued.wrapped(), BINDING));
+    var expected = ChecksumKey.of(issued.key()).secret();
+    var uncached = KmsFixture.user("bob", "kms:Decrypt");
+    assertArrayEquals(expected, keys.checksumKeys(under, sources, alice).getFirst().secret());
+    kms.scheduleDeletion(key);
+    assertArrayEquals(expected, keys.checksumKeys(under, sources, uncached).getFirst().secret());
+    assertEquals(1, calls());
+    kms.clock.advance(Duration.ofDays(8));
+    get(kms.service.deadlines().deleteDue(kms.clock.instant()));
+    assertThrows(KmsException.class, () -> keys.checksumKeys(under, sources, uncached));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package coffer.node.index;
 
+import coffer.kms.envelope.ChecksumKey;
 import coffer.node.index.quota.Quotas;
 import coffer.node.index.record.Completion;
 import coffer.node.index.record.CompletionKeys;
@@ -9,6 +10,7 @@ import coffer.node.index.record.Judged;
 import coffer.node.index.record.NewKeys;
 import coffer.node.index.record.NewStreams;
 import coffer.node.index.record.ObjectRecord;
+import coffer.node.index.record.SealingProgress;
 import coffer.node.index.record.StreamKey;
 import coffer.node.index.record.StreamOwner;
 import coffer.node.index.record.StreamPage;
@@ -187,6 +189,16 @@ public interface ObjectIndex {
    * a client sees. Fails with ConditionalRequestConflict if the owner no longer has one of them.
    */
   CompletionStage<Void> sealChecksums(StreamOwner owner, List<StreamKey> streams);
+
+  /**
+   * Seals what is remembered of a completed upload, if anything is.
+   *
+   * @param key empty to drop its checksums
+   */
+  CompletionStage<Void> sealCompletion(StreamOwner upload, Optional<ChecksumKey> key);
+
+  /** Stores a group's progress; false unless its revision follows the stored one. */
+  CompletionStage<Boolean> noteSealing(String group, SealingProgress progress);
 
   /**
    * Commits streams that were encrypted anew, and returns whether their owner has the new

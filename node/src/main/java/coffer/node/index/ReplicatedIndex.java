@@ -1,5 +1,6 @@
 package coffer.node.index;
 
+import coffer.kms.envelope.ChecksumKey;
 import coffer.kms.stage.StageFailure;
 import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexCalls;
@@ -14,6 +15,7 @@ import coffer.node.index.record.Judged;
 import coffer.node.index.record.NewKeys;
 import coffer.node.index.record.NewStreams;
 import coffer.node.index.record.ObjectRecord;
+import coffer.node.index.record.SealingProgress;
 import coffer.node.index.record.StreamKey;
 import coffer.node.index.record.StreamOwner;
 import coffer.node.index.record.StreamPage;
@@ -363,6 +365,18 @@ record ReplicatedIndex(
   @Override
   public CompletionStage<Void> sealChecksums(StreamOwner owner, List<StreamKey> streams) {
     return change(owner.bucket(), new IndexCall.SealChecksums(owner, streams));
+  }
+
+  @Override
+  public CompletionStage<Void> sealCompletion(StreamOwner upload, Optional<ChecksumKey> key) {
+    return change(upload.bucket(), new IndexCall.SealCompletion(upload, key));
+  }
+
+  @Override
+  public CompletionStage<Boolean> noteSealing(String group, SealingProgress progress) {
+    return calls
+        .call(group, new IndexCall.NoteSealing(progress), IndexReply.Flag.class)
+        .thenApply(IndexReply.Flag::value);
   }
 
   @Override

@@ -4,6 +4,7 @@ import coffer.kms.envelope.ChecksumKey;
 import coffer.kms.envelope.SealedKey;
 import coffer.kms.service.KeyOperator;
 import coffer.node.index.ObjectIndex;
+import coffer.node.index.OpenChecksums;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.StreamKey;
 import coffer.node.index.record.StreamOwner;
@@ -25,12 +26,39 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record ChecksumSealing(
     ObjectIndex index, StoredStreams streams, Predicate<SealedKey> isGone) {
+  private static final Requester OPERATOR = Requester.of(KeyOperator.PRINCIPAL);
+
   /**
    * Returns whether anything was sealed. Fails with ConditionalRequestConflict if the owner changes
    * meanwhile.
    */
   public CompletionStage<Boolean> seal(StreamOwner owner) {
     return sealAfter(owner, 0, false);
+  }
+
+  /** Seals what a search has found. Fails as {@link #seal(StreamOwner)}. */
+  public CompletionStage<Void> seal(OpenChecksums.Finding finding) {
+    var owner = finding.owner();
+    if (finding.completion().isPresent()) {
+      var key =
+          finding
+              .completion()
+              .filter(isGone.negate())
+              .map(
+                  under ->
+                      streams
+                          .checksumKeys()
+                          .ofCompletion(
+                              owner.bucket(), owner.uploadId().orElseThrow(), under, OPERATOR));
+      return index.sealCompletion(owner, key);
+    }
+    // A restore can put an object's old row above streams that are sealed already.
+    return seal(owner)
+        .thenCompose(
+            changed ->
+                changed
+                    ? CompletableFuture.completedFuture(null)
+                    : index.sealChecksums(owner, List.of()));
   }
 
   private CompletionStage<Boolean> sealAfter(StreamOwner owner, int partNumber, boolean before) {
@@ -62,9 +90,8 @@ public record ChecksumSealing(
   }
 
   private Optional<ChecksumKey> key(StreamOwner owner, Extent stream) {
-    var operator = Requester.of(KeyOperator.PRINCIPAL);
     return isGone.test(stream.sealedKey())
         ? Optional.empty()
-        : Optional.of(streams.checksumKeys().of(owner.bucket(), stream, operator));
+        : Optional.of(streams.checksumKeys().of(owner.bucket(), stream, OPERATOR));
   }
 }

@@ -326,6 +326,9 @@ final class ClientServices {
         Optional.of(
             new NodeSteps.ObjectServices(
                 new Reencryptor(index.index(), streams), buckets, collectGarbage)));
+    var sealing = base.workers().group();
+    stopWith.accept("sealing of old checksums", sealing);
+    health.watchChecksumSealing(NodeChecksums.start(index, streams, pacing, sealing));
     var deletions = new PendingDeletions(index);
     housekeeping.every(LOCKED_KEYS_INTERVAL, "dependents of keys to be deleted", deletions::review);
     health.watchKeyDependents(deletions::dependents);

@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** The scrubs of this node's blobs and rows, and its report on all background work. */
@@ -28,6 +29,9 @@ final class BackgroundWork implements AutoCloseable {
   private final Scrub blobs;
   private final RowScrubs rows;
   private final RepairEstimate estimate = new RepairEstimate();
+
+  /** Nothing is known of old checksums before their conversion has started. */
+  private volatile BooleanSupplier sealsChecksums = () -> true;
 
   BackgroundWork(NodeHealth.Parts parts, List<GroupRows> groups) {
     this.parts = parts;
@@ -61,6 +65,15 @@ final class BackgroundWork implements AutoCloseable {
         parts.settings().data(), pause, parts.pacing(), parts.time().dates(), parts.workers());
   }
 
+  private Optional<Activity> checksumSealing() {
+    return Optional.of(new Activity(Kind.CHECKSUM_SEALING.label(), null, null, null, null))
+        .filter(_ -> sealsChecksums.getAsBoolean());
+  }
+
+  void watchChecksumSealing(BooleanSupplier pending) {
+    sealsChecksums = pending;
+  }
+
   /** The start of the last whole pass over the blobs. */
   Optional<Instant> scrubbed() {
     return blobs.last();
@@ -81,6 +94,7 @@ final class BackgroundWork implements AutoCloseable {
                 repair,
                 move,
                 indexCopy(),
+                checksumSealing(),
                 catalogueBuild(),
                 listBuild(),
                 ConversionWork.encryption(conversions),

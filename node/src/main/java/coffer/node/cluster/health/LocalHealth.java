@@ -36,6 +36,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -135,6 +136,10 @@ final class LocalHealth implements AutoCloseable {
         unmoved,
         repair.map(progress -> progress.lastFullComparison().isPresent()).orElse(true),
         work.scrubbed().map(Instant::toEpochMilli).orElse(0L));
+  }
+
+  void watchChecksumSealing(BooleanSupplier pending) {
+    work.watchChecksumSealing(pending);
   }
 
   Background background() {

@@ -199,6 +199,11 @@ public final class NodeHealth implements AutoCloseable {
     keyDependents = source;
   }
 
+  /** Adds whether old checksums are still being sealed; the source must not block. */
+  public void watchChecksumSealing(BooleanSupplier pending) {
+    local.watchChecksumSealing(pending);
+  }
+
   /** Asks all nodes now; for those that take more than a moment, their last answers count. */
   public CompletionStage<ClusterStatus> status() {
     parts.disk().probeIdleDrives();

@@ -1,5 +1,6 @@
 package coffer.node.index.call;
 
+import coffer.kms.envelope.ChecksumKey;
 import coffer.kms.ring.KeyRing;
 import coffer.node.index.log.VoterTerm;
 import coffer.node.index.record.CompletionKeys;
@@ -8,6 +9,7 @@ import coffer.node.index.record.Judged;
 import coffer.node.index.record.NewKeys;
 import coffer.node.index.record.NewStreams;
 import coffer.node.index.record.ObjectRecord;
+import coffer.node.index.record.SealingProgress;
 import coffer.node.index.record.StreamKey;
 import coffer.node.index.record.StreamOwner;
 import coffer.node.index.record.UploadRecord;
@@ -166,6 +168,16 @@ public sealed interface IndexCall {
 
   /** Seals the checksums of stored streams. Releases before 0.6.0 refuse it. */
   record SealChecksums(StreamOwner owner, List<StreamKey> streams) implements Write {}
+
+  /**
+   * Seals what is remembered of a completed upload. Releases before 0.6.0 refuse it.
+   *
+   * @param key empty to drop its checksums
+   */
+  record SealCompletion(StreamOwner upload, Optional<ChecksumKey> key) implements Write {}
+
+  /** Stores the next revision of the group's progress. Releases before 0.6.0 refuse it. */
+  record NoteSealing(SealingProgress progress) implements Write {}
 
   /** Adds a delete marker of another store. Earlier versions refuse it. */
   record ImportMarker(Bucket bucket, String key, Provenance marker, Optional<String> deletionDenial)

@@ -91,6 +91,10 @@ public final class CallDecisions {
               .map(made -> new IndexReply.Info(made.info(), made.sealed()));
       case IndexCall.SealChecksums(var owner, var streams) ->
           done(StreamDecisions.seal(view, owner, streams));
+      case IndexCall.SealCompletion(var upload, var key) ->
+          done(SealingDecisions.sealCompletion(view, upload, key));
+      case IndexCall.NoteSealing(var progress) ->
+          SealingDecisions.note(view, progress).map(IndexReply.Flag::new);
       case IndexCall.AbortUpload(var bucket, var key, var uploadId) ->
           done(UploadDecisions.abort(view, bucket, key, uploadId, now));
       case IndexCall.ReplaceBlob(var extent, var before, var after) ->
@@ -116,7 +120,8 @@ public final class CallDecisions {
           MemberDecisions.stay(view, nodeId).map(IndexReply.Flag::new);
       case IndexCall.Remove(var nodeId, var ifLeaving) ->
           MemberDecisions.remove(view, nodeId, ifLeaving.orElse(false)).map(IndexReply.Flag::new);
-      case IndexCall.Restore(var rows) -> done(RestoreDecision.restore(view, rows));
+      case IndexCall.Restore(var rows) ->
+          done(SealingDecisions.afterRestore(view, RestoreDecision.restore(view, rows)));
       case IndexCall.Placed _ -> throw new IllegalArgumentException("IndexGroup unwraps this");
       case IndexCall.Attributed _,
           IndexCall.AddEvent _,

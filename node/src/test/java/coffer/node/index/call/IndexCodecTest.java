@@ -19,6 +19,7 @@ import coffer.node.index.record.NewKeys;
 import coffer.node.index.record.NewStreams;
 import coffer.node.index.record.ObjectRecord;
 import coffer.node.index.record.Samples;
+import coffer.node.index.record.SealingProgress;
 import coffer.node.index.record.StreamKey;
 import coffer.node.index.record.StreamOwner;
 import coffer.node.index.record.StreamPage;
@@ -179,6 +180,8 @@ final class IndexCodecTest {
         new IndexCall.SealChecksums(
             StreamOwner.upload(bucket, "k", "u"),
             List.of(new StreamKey(1, Samples.id(1), Optional.of(new ChecksumKey(new byte[32]))))),
+        new IndexCall.SealCompletion(StreamOwner.upload(bucket, "k", "u"), Optional.empty()),
+        new IndexCall.NoteSealing(SealingProgress.START.at("bucket", new byte[] {2, 1})),
         new IndexCall.AbortUpload(bucket, "k", "u"),
         new IndexCall.ReplaceBlob(new byte[] {1, 2}, Samples.id(1), Samples.id(2)),
         new IndexCall.Collected(List.of(Samples.id(1), Samples.id(2))),

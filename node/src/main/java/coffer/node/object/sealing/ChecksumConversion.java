@@ -1,0 +1,125 @@
+package coffer.node.object.sealing;
+
+import coffer.node.index.OpenChecksums;
+import coffer.node.index.record.SealingProgress;
+import coffer.node.object.ChecksumSealing;
+import coffer.node.runtime.pace.Throttle;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Seals the checksums that earlier releases stored under KMS keys, and has their old forms erased.
+ * The leader of each group does the work and stores its progress in the group, where a restore of
+ * such checksums resets it.
+ *
+ * <p>A small group without any needs no row: each replica sees that for itself. So a new store
+ * writes nothing while it is idle.
+ */
+@NullMarked
+public final class ChecksumConversion {
+  private static final Duration INTERVAL = Duration.ofSeconds(5);
+  private static final Duration BUSY_INTERVAL = Duration.ofSeconds(1);
+
+  /** From so many log entries on, a group is marked as done before it gets too large to search. */
+  private static final long YOUNG_ENTRIES_MAX = 1000;
+
+  private final Host host;
+  private final ChecksumSealing sealing;
+  private final Throttle throttle;
+
+  /** By group, what the search of a group without a row has shown. */
+  private final Map<String, Glance> glances = new HashMap<>();
+
+  private volatile boolean pending = true;
+
+  /** What the conversion needs of its node. Methods may block. */
+  public interface Host {
+    List<OpenChecksums> replicas();
+
+    /** Whether all nodes read sealed checksums. */
+    boolean levelReached();
+
+    /** Whether this node leads the group, may write, and no whole store is being restored. */
+    boolean mayConvert(String group);
+
+    /** Returns once this node's rows have all that was committed, the key ring's too. */
+    void catchUp();
+
+    /** Asks all nodes to erase the replaced rows, and returns the number of the request. */
+    long requestErasure();
+
+    boolean isErased(long request);
+  }
+
+  /** A follower may have looked at outdated rows, so it looks again when it leads. */
+  private record Glance(boolean asLeader, boolean sealed) {}
+
+  public ChecksumConversion(Host host, ChecksumSealing sealing, Throttle throttle) {
+    this.host = host;
+    this.sealing = sealing;
+    this.throttle = throttle;
+  }
+
+  /** Whether a replica of this node may still have open checksums in its files. Never blocks. */
+  public boolean isPending() {
+    return pending;
+  }
+
+  /** Does what is due, and returns the pause before the next call. Blocks; for one thread. */
+  public Duration review() throws InterruptedException {
+    var replicas = host.replicas();
+    if (!host.levelReached()) {
+      // Without this, a new cluster would show a conversion at the moment its level rises.
+      pending = replicas.stream().anyMatch(rows -> rows.bucketAfter("").isPresent());
+      return BUSY_INTERVAL;
+    }
+    pending = !replicas.stream().allMatch(this::isSettled);
+    for (var rows : replicas) {
+      if (host.mayConvert(rows.group())) {
+        advance(rows);
+      }
+    }
+    pending = !replicas.stream().allMatch(this::isSettled);
+    return pending ? BUSY_INTERVAL : INTERVAL;
+  }
+
+  private boolean isSettled(OpenChecksums rows) {
+    var progress = rows.progress();
+    if (progress.revision() > 0) {
+      return progress.stage() == SealingProgress.Stage.DONE;
+    }
+    boolean leads = host.mayConvert(rows.group());
+    var glance = glances.get(rows.group());
+    if (glance == null || (leads && !glance.asLeader())) {
+      glance = new Glance(leads, rows.isSmallAndSealed());
+      glances.put(rows.group(), glance);
+    }
+    return glance.sealed();
+  }
+
+  private void advance(OpenChecksums rows) throws InterruptedException {
+    var progress = rows.progress();
+    if (isSettled(rows)) {
+      if (progress.revision() == 0 && rows.age() > YOUNG_ENTRIES_MAX) {
+        save(rows, progress.done());
+      }
+    } else if (progress.stage() == SealingProgress.Stage.SEALING) {
+      // With an outdated key ring, a key would seem to be gone.
+      host.catchUp();
+      new SealingPass(rows, rows.progress(), sealing, throttle, () -> host.mayConvert(rows.group()))
+          .run()
+          .ifPresent(
+              end -> save(rows, end.changed() ? end.erasing(host.requestErasure()) : end.done()));
+    } else if (host.isErased(progress.purge())) {
+      save(rows, progress.done());
+    }
+  }
+
+  /** If a restore has come in between, the next review begins again. */
+  private void save(OpenChecksums rows, SealingProgress next) {
+    var _ = sealing.index().noteSealing(rows.group(), next).toCompletableFuture().join();
+  }
+}
