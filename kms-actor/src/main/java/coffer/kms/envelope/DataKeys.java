@@ -46,8 +46,10 @@ public interface DataKeys {
    * @param caller whose cached key may save work
    * @throws coffer.kms.key.KmsException if the KMS key or its material is missing
    */
-  List<ChecksumKey> checksumKeys(
-      SealedKey under, List<ChecksumKey.Source> sources, Principal caller);
+  default List<ChecksumKey> checksumKeys(
+      SealedKey under, List<ChecksumKey.Source> sources, Principal caller) {
+    throw new UnsupportedOperationException("these keys seal no checksums");
+  }
 
   /**
    * Whether no rotation has replaced the material that sealed this key. Whoever keeps a sealed key

@@ -13,7 +13,6 @@ import coffer.http.wire.Query;
 import coffer.http.wire.RequestFacts;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
-import coffer.kms.envelope.ChecksumKey;
 import coffer.kms.envelope.DataKey;
 import coffer.kms.envelope.DataKeys;
 import coffer.kms.envelope.KeyBinding;
@@ -42,12 +41,6 @@ final class TracesTest {
 
   /** A key service that refuses. */
   private static final class NoKeys implements DataKeys {
-    @Override
-    public List<ChecksumKey> checksumKeys(
-        SealedKey under, List<ChecksumKey.Source> sources, Principal caller) {
-      throw new UnsupportedOperationException();
-    }
-
     @Override
     public CompletionStage<SealedKey> seal(
         SealedKey.Purpose purpose, String keyArn, Map<String, String> context, Principal caller) {
