@@ -133,6 +133,7 @@ public final class RootKeys {
   }
 
   static byte[] given(Path file) throws IOException {
+    ServiceCredential.requirePresent(file);
     if (!Files.isRegularFile(file)) {
       throw new RootKeyException(
           "the root key file "

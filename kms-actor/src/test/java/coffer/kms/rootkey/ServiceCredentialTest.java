@@ -1,7 +1,9 @@
 package coffer.kms.rootkey;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -31,5 +33,16 @@ final class ServiceCredentialTest {
     Assumptions.assumeTrue(Files.getAttribute(file, "unix:uid").equals(0), "needs root");
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("r--r-----"));
     assertEquals(RootKey.BYTES, RootKeys.given(file).length);
+  }
+
+  @Test
+  void credentialOfAStoppedServiceIsToldFromAMissingFile(@TempDir Path all) throws IOException {
+    var file = all.resolve("coffer.service/root-key");
+    assertThrows(
+        AbsentCredentialException.class, () -> ServiceCredential.requirePresent(file, all, false));
+    ServiceCredential.requirePresent(file, all, true);
+    ServiceCredential.requirePresent(file, all.resolve("other"), false);
+    PrivateFile.write(file, new byte[32]);
+    ServiceCredential.requirePresent(file, all, false);
   }
 }

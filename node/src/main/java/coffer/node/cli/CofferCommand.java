@@ -27,6 +27,8 @@ import picocli.CommandLine.Command;
       "                       credentials of the root user (default: generated at the first start)",
       "  COFFER_ROOT_PASSPHRASE",
       "                       passphrase that protects the root key (default: a key file)",
+      "  COFFER_ROOT_PASSPHRASE_FILE, COFFER_ROOT_SECRET_ACCESS_KEY_FILE",
+      "                       files with these secrets, such as systemd's credentials",
       "  COFFER_SEAL_PIN, COFFER_SEAL_TOKEN",
       "                       PIN or token for the setting root-key-seal, if it is not in a file",
       "  COFFER_REGION        the region (default: us-east-1)",

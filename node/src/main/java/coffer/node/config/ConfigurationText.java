@@ -2,6 +2,7 @@ package coffer.node.config;
 
 import coffer.kms.durable.ProcessUser;
 import coffer.kms.rootkey.SavedText;
+import coffer.kms.rootkey.ServiceCredential;
 import coffer.kms.stage.Reason;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
@@ -10,7 +11,11 @@ import com.typesafe.config.ConfigIncludeContext;
 import com.typesafe.config.ConfigIncluder;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigResolveOptions;
+import com.typesafe.config.ConfigResolver;
 import com.typesafe.config.ConfigSyntax;
+import com.typesafe.config.ConfigValue;
+import com.typesafe.config.ConfigValueFactory;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
@@ -21,6 +26,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,7 +59,8 @@ final class ConfigurationText {
   static Config parse(Path file) {
     var read = read(file);
     try {
-      return read.parsed().resolve();
+      return read.parsed()
+          .resolve(ConfigResolveOptions.defaults().appendResolver(new UsualCredentials()));
     } catch (ConfigException malformed) {
       throw read.invalid(malformed);
     }
@@ -94,6 +101,21 @@ final class ConfigurationText {
             .setSyntax(name.endsWith(".properties") ? ConfigSyntax.PROPERTIES : ConfigSyntax.CONF)
             .setIncluder(new RelativeIncluder(file));
     return ConfigFactory.parseString(text, options);
+  }
+
+  /** Lets commands beside the service read a file that names systemd's credentials. */
+  private record UsualCredentials() implements ConfigResolver {
+    @Override
+    public @Nullable ConfigValue lookup(String name) {
+      return name.equals(ServiceCredential.VARIABLE)
+          ? ConfigValueFactory.fromAnyRef(ServiceCredential.USUAL_FOLDER.toString())
+          : null;
+    }
+
+    @Override
+    public ConfigResolver withFallback(ConfigResolver fallback) {
+      return this;
+    }
   }
 
   /** Resolves included files relative to the including file. */

@@ -25,7 +25,9 @@ record Environment(Map<String, String> variables) {
           "COFFER_SOURCE_CA_BUNDLE",
           "COFFER_ROOT_ACCESS_KEY_ID",
           "COFFER_ROOT_SECRET_ACCESS_KEY",
+          "COFFER_ROOT_SECRET_ACCESS_KEY_FILE",
           "COFFER_ROOT_PASSPHRASE",
+          "COFFER_ROOT_PASSPHRASE_FILE",
           "COFFER_ROOT_KEY_SAVED",
           "COFFER_SEAL_PIN",
           "COFFER_SEAL_TOKEN",
@@ -108,7 +110,7 @@ record Environment(Map<String, String> variables) {
    * probably contains stray characters.
    */
   Optional<String> secret(String name) {
-    var value = Optional.ofNullable(variables.get(name)).filter(given -> !given.isEmpty());
+    var value = SecretFile.ofVariable(name, variables);
     value
         .flatMap(Environment::oddity)
         .ifPresent(oddity -> LOG.warn("{} {}, which is used as a part of the value", name, oddity));

@@ -2,10 +2,13 @@ package coffer.node.config;
 
 import coffer.kms.rootkey.PrivateFile;
 import coffer.kms.rootkey.SavedText;
+import coffer.kms.rootkey.ServiceCredential;
 import coffer.kms.stage.Reason;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * The reader of a secret that an option names: a file as any editor or shell saves it ({@link
@@ -35,6 +38,27 @@ public final class SecretFile {
       throw new StartException(named + " is empty");
     }
     return text.replaceFirst("(?<![\r\n])[\r\n]++\\z", "");
+  }
+
+  /**
+   * Returns the secret of a variable, or of the file that the variable {@code NAME_FILE} names, if
+   * Coffer has one of that name.
+   *
+   * @throws StartException if both are set, or as {@link #read} does
+   */
+  public static Optional<String> ofVariable(String name, Map<String, String> variables) {
+    var value = Optional.ofNullable(variables.get(name)).filter(given -> !given.isEmpty());
+    var other = name + "_FILE";
+    var path = variables.getOrDefault(other, "").strip();
+    if (path.isEmpty() || !Environment.KNOWN.contains(other)) {
+      return value;
+    }
+    if (value.isPresent()) {
+      throw new StartException(name + " and " + other + " are mutually exclusive");
+    }
+    var file = UserPath.of(path).toAbsolutePath();
+    ServiceCredential.requirePresent(file);
+    return Optional.of(read(other, file));
   }
 
   private static byte[] content(Path file) throws IOException {

@@ -1,5 +1,6 @@
 package coffer.node.cli.doctor;
 
+import coffer.kms.rootkey.AbsentCredentialException;
 import coffer.kms.rootkey.PrivateFile;
 import coffer.kms.rootkey.RootKeyException;
 import coffer.kms.rootkey.RootKeySource;
@@ -143,6 +144,8 @@ final class FolderChecks {
                                   "%s shares a file system with %s, so whoever gets that disk can decrypt the data. Use a host folder on another disk, or a passphrase or seal with coffer root-key move"
                                       .formatted(clear, drive))))
           .orElse(Finding.ok(subject, "matches the data folder"));
+    } catch (AbsentCredentialException stopped) {
+      return Finding.warning(subject, "not checked: " + stopped.getMessage());
     } catch (RootKeyException refused) {
       if (settings.rootKey() instanceof RootKeySource.GeneratedFile) {
         try (var key = new StoppedShares(settings, settings.data()).rebuild().orElse(null)) {

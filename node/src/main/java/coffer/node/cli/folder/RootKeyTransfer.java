@@ -10,6 +10,7 @@ import coffer.node.config.DataFolder;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
+import coffer.node.config.SecretFile;
 import coffer.node.config.SecretLinks;
 import coffer.node.config.StartException;
 import coffer.node.folder.host.HostSecrets;
@@ -37,9 +38,9 @@ public final class RootKeyTransfer {
 
   private RootKeyTransfer(Map<String, String> variables) {
     environment = new HashMap<>(variables);
+    environment.keySet().removeAll(List.of(PASSPHRASE, PASSPHRASE + "_FILE"));
     passphrase =
-        Optional.ofNullable(environment.remove(PASSPHRASE))
-            .filter(text -> !text.isEmpty())
+        SecretFile.ofVariable(PASSPHRASE, variables)
             .map(text -> new Passphrase(text.toCharArray()));
   }
 

@@ -4,6 +4,7 @@ import coffer.kms.durable.ProcessUser;
 import coffer.kms.rootkey.PrivateFile;
 import coffer.kms.rootkey.RootKeyException;
 import coffer.kms.rootkey.SavedText;
+import coffer.kms.rootkey.ServiceCredential;
 import coffer.kms.stage.Reason;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -67,6 +68,7 @@ public final class Secret {
   }
 
   private static String content(Path file) {
+    ServiceCredential.requirePresent(file);
     try {
       if (Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ)) {
         throw new RootKeyException(file + " is world-readable: chmod o-rwx " + file);
