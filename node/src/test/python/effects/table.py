@@ -271,7 +271,8 @@ TASKS = {
        node/start/KeyServices:contact-with-the-region node/start/event/NodePause:location-of-the-data-folder
        node/start/FolderWatch:watch-of-the-data-folder node/start/NodeEvents:memory-of-queues
        node/start/Node:watch-of-virtual-threads node/runtime/dispatch/CarrierWatch
-       node/folder/Ballast:ballast node/start/Node:wait-for-room node/start/Node:check-of-the-root-key's-seal""": {},
+       node/folder/Ballast:ballast node/start/Node:wait-for-room node/start/SealWatch:check-of-the-root-key's-seal
+       kms/rootkey/OutsideSeal node/config/seal/SealProgram""": {},
 }
 
 

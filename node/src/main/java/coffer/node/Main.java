@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** The entry point. A node exits 0 after SIGTERM or SIGINT, a command that fails 1. */
+/** The entry point. A node exits 0 after SIGTERM or SIGINT, a command that fails 1 or 77. */
 public final class Main {
   /** Held here, as its level goes when the logger does. It tells at INFO how it reads sockets. */
   private static final Logger TRANSPORT = Logger.getLogger("org.apache.ratis.thirdparty.io");
@@ -30,7 +30,7 @@ public final class Main {
       return 0;
     } catch (RuntimeException failed) {
       System.err.println("coffer: " + CommandFailure.message(failed));
-      return 1;
+      return CommandFailure.status(failed);
     }
   }
 }

@@ -69,7 +69,7 @@ final class ThreadsTest {
           """,
           "a start or a stop that may hang",
           "StartupFutures NodeSupervisor AbandonedParts Adoption OpenDrive PeerAddresses"
-              + " PlaceLock SlowStopLog");
+              + " PlaceLock SlowStopLog OutsideSeal SealProgram");
 
   @Test
   void onlyListedClassesStartThreads() throws IOException {

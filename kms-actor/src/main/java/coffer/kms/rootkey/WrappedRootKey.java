@@ -16,7 +16,7 @@ import java.util.zip.CRC32C;
  *
  * <pre>
  *  0   1  version, 1
- *  1   1  place of the wrapping key: 1 PKCS#11 module, 2 transit key, 3 KMS
+ *  1   1  place of the wrapping key: 1 PKCS#11 module, 2 transit key, 3 KMS, 4 command
  *  2   2  length of its name
  *  4      its name in UTF-8, for messages
  *      2  length of the wrapped key

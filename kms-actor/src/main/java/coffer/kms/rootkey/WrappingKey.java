@@ -4,8 +4,8 @@ import coffer.kms.envelope.TamperedException;
 import java.util.Locale;
 
 /**
- * A key outside Coffer that wraps other keys, and that Coffer never sees: in a PKCS#11 module, or
- * of a key service. Calls block. Thread-safe.
+ * A key outside Coffer that wraps other keys, and that Coffer never sees: in a PKCS#11 module, of a
+ * key service, or behind a command. Calls block. Thread-safe.
  */
 public interface WrappingKey {
 
@@ -13,12 +13,20 @@ public interface WrappingKey {
   enum Kind {
     PKCS11,
     TRANSIT,
-    KMS;
+    KMS,
+    COMMAND;
 
     /** The name in the configuration file and in metrics. */
     public String setting() {
       return name().toLowerCase(Locale.ROOT);
     }
+  }
+
+  /** Whether the key has been rotated since it wrapped something. */
+  enum Age {
+    CURRENT,
+    OUTDATED,
+    UNKNOWN
   }
 
   Kind kind();
@@ -43,4 +51,14 @@ public interface WrappingKey {
    * @throws RootKeyException with the reason of a refusal
    */
   byte[] unwrap(byte[] wrapped);
+
+  /**
+   * Asks about something that {@link #unwrap} has just opened. The default is for keys that have no
+   * earlier versions.
+   *
+   * @throws RootKeyException with the reason
+   */
+  default Age ageOf(byte[] wrapped) {
+    return Age.CURRENT;
+  }
 }

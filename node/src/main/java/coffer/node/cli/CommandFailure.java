@@ -6,6 +6,7 @@ import coffer.kms.stage.Reason;
 import coffer.kms.stage.StageFailure;
 import coffer.node.client.RemoteFailure;
 import coffer.node.config.StartException;
+import coffer.node.config.seal.RefusedPinException;
 import coffer.node.index.log.DamagedLogException;
 import coffer.node.peer.tls.TlsException;
 import coffer.node.storage.ChunkStoreException;
@@ -17,6 +18,13 @@ import org.slf4j.LoggerFactory;
 /** The one place where the failure of a command becomes the line that its user reads. */
 public final class CommandFailure {
   private CommandFailure() {}
+
+  /** A refused PIN has an exit status of its own, by which a supervisor knows not to restart. */
+  public static int status(RuntimeException failed) {
+    return StageFailure.cause(failed) instanceof RefusedPinException
+        ? RefusedPinException.EXIT_STATUS
+        : 1;
+  }
 
   /** A failure that an operator cannot act on is also logged, with its stack trace. */
   public static String message(RuntimeException failed) {

@@ -308,7 +308,7 @@ public record NodeSettings(
             domains(options, file),
             account,
             rootCredentials(environment),
-            rootKey(environment, file),
+            rootKey(options, environment, file),
             file.optionalFlag("s3").orElse(true),
             file.accounts(),
             file.lifecycle(),
@@ -453,10 +453,11 @@ public record NodeSettings(
     return id.map(known -> new Credentials(known, secret.orElseThrow()));
   }
 
-  private static RootKeySource rootKey(Environment environment, SettingsFile file) {
+  private static RootKeySource rootKey(
+      NodeOptions options, Environment environment, SettingsFile file) {
     var passphrase = environment.secret("COFFER_ROOT_PASSPHRASE");
     var keyFile = file.path("root-key-file");
-    var seal = file.rootKeySeal(environment);
+    var seal = file.rootKeySeal(options, environment);
     if (passphrase.isPresent() && keyFile.isPresent()) {
       throw new StartException("COFFER_ROOT_PASSPHRASE and root-key-file are mutually exclusive");
     }

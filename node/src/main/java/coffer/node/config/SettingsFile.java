@@ -284,8 +284,11 @@ final class SettingsFile {
   }
 
   /** Returns the key outside Coffer that seals the root key. */
-  Optional<OutsideSeal> rootKeySeal(Environment environment) {
-    return find(SEAL).map(group -> SealSettings.seal(group, environment));
+  Optional<OutsideSeal> rootKeySeal(NodeOptions options, Environment environment) {
+    return find(SEAL)
+        .map(
+            group ->
+                SealSettings.seal(group, environment, HostFolder.of(options, this, environment)));
   }
 
   List<Account> accounts() {

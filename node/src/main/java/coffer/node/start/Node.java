@@ -61,8 +61,6 @@ public final class Node implements AutoCloseable {
 
   private static final Duration SLOW_STOP = Duration.ofSeconds(5);
   private static final Duration ROOM_INTERVAL = Duration.ofSeconds(1);
-  private static final Duration SEAL_INTERVAL =
-      Duration.ofMillis(Long.getLong("coffer.seal.check.ms", 60_000));
 
   private final Deque<Running> running = new ArrayDeque<>();
   private final AbandonedParts abandoned = new AbandonedParts();
@@ -313,12 +311,6 @@ public final class Node implements AutoCloseable {
     var kept = secrets.credentials(rootKey);
     var credentials =
         settings.rootCredentials().or(() -> kept.map(RootCredentials::credentials)).orElseThrow();
-    if (settings.rootKey() instanceof RootKeySource.Outside(var seal)) {
-      // Without the key outside a node runs on, but does not start again.
-      stopWith(
-          "watch of the root key's seal",
-          workers.every(SEAL_INTERVAL, "check of the root key's seal", seal::check));
-    }
     var pacing = new Pacing(settings.upkeep().pace());
     var opened =
         new OpenedFolder(
@@ -354,6 +346,10 @@ public final class Node implements AutoCloseable {
     if (mirrors.isPresent()) {
       stopWith("mirrors", mirrors.get());
       stopWith("list of the drives", () -> lastDrives = inService(base.disk()));
+    }
+    if (settings.rootKey() instanceof RootKeySource.Outside(var seal)) {
+      stopWith(
+          "watch of the root key's seal", new SealWatch(seal, opened, mirrors, () -> !restarting));
     }
     base.others().ifPresent(others -> stopWith("new leadership", () -> resignAgain(others)));
     var services =

@@ -6,11 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.kms.rootkey.RootKeySource;
+import coffer.kms.rootkey.WrappingKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,15 +46,33 @@ final class SealSettingsTest {
         List.of(
             "PKCS#11 key coffer in /usr/lib/softhsm/libsofthsm2.so, slot 0",
             "transit key transit/coffer at https://vault:8200",
-            "KMS key alias/coffer at https://kms:9000"),
+            "KMS key alias/coffer at https://kms:9000",
+            "the command clevis"),
         names);
+  }
+
+  @Test
+  void recipesOfTheManualAreRead() throws IOException {
+    var page = Files.readString(Path.of("..", "docs", "operate", "root-key.md"));
+    var kinds =
+        Pattern.compile("(?<=```hocon\n)root-key-seal[^`]*")
+            .matcher(page)
+            .results()
+            .map(recipe -> read(recipe.group(), Map.of()).rootKey())
+            .map(source -> assertInstanceOf(RootKeySource.Outside.class, source).seal().kind())
+            .collect(Collectors.toSet());
+    assertEquals(Set.of(WrappingKey.Kind.values()), kinds);
   }
 
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
-        "root-key-seal { } | expected one of pkcs11, transit and kms",
+        "root-key-seal { } | expected one of pkcs11, transit, kms and command",
+        "root-key-seal.command { seal = [a] } | root-key-seal.command.unseal is missing",
+        "root-key-seal.command { seal = \"a b\", unseal = [b] } | expected a list in brackets",
+        "root-key-seal.command { seal = [], unseal = [b] } | expected a program and its arguments",
+        "root-key-seal.command { seal = [a], unseal = [b], timeout = 1h } | at most 5m",
         "root-key-seal { vault { } } | unknown setting root-key-seal.vault",
         "root-key-seal { transit { key = a } } | root-key-seal.transit.url is missing",
         "root-key-seal { transit { url = vault, key = a } } | expected a URL",

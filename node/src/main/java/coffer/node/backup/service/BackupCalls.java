@@ -1,6 +1,7 @@
 package coffer.node.backup.service;
 
 import coffer.audit.AuditSurvey;
+import coffer.kms.rootkey.RootKeySource;
 import coffer.kms.rootkey.Rotation;
 import coffer.kms.stage.StageFailure;
 import coffer.node.backup.format.Manifest;
@@ -301,6 +302,10 @@ final class BackupCalls {
   }
 
   private Description describe() throws IOException {
+    if (node.settings().rootKey() instanceof RootKeySource.Outside(var seal)) {
+      // A backup depends on this version of the outside key for as long as it is kept.
+      seal.renew();
+    }
     var sealed = ownKey.addedTo(secrets.sealed(node.data(), node.credentials()));
     boolean exported =
         KeyExports.has(node.data(), node.index().keyRing(), node.rootKey().fingerprint());

@@ -77,12 +77,34 @@ public final class KmsKey implements WrappingKey {
 
   @Override
   public byte[] wrap(byte[] key) {
-    return bytes(call("Encrypt", "Plaintext", key), "CiphertextBlob");
+    var answer = call("Encrypt", Map.of("KeyId", settings.key, "Plaintext", key));
+    return bytes(answer, "CiphertextBlob");
+  }
+
+  /** After an alias has moved, only the ciphertext still knows its key. */
+  @Override
+  public byte[] unwrap(byte[] wrapped) {
+    var members =
+        isAlias()
+            ? Map.of("CiphertextBlob", wrapped)
+            : Map.of("KeyId", settings.key, "CiphertextBlob", wrapped);
+    return bytes(call("Decrypt", members), "Plaintext");
   }
 
   @Override
-  public byte[] unwrap(byte[] wrapped) {
-    return bytes(call("Decrypt", "CiphertextBlob", wrapped), "Plaintext");
+  public Age ageOf(byte[] wrapped) {
+    try {
+      if (isAlias()) {
+        call("Decrypt", Map.of("KeyId", settings.key, "CiphertextBlob", wrapped));
+      }
+      return Age.CURRENT;
+    } catch (TamperedException moved) {
+      return Age.OUTDATED;
+    }
+  }
+
+  private boolean isAlias() {
+    return settings.key.startsWith("alias/") || settings.key.contains(":alias/");
   }
 
   private byte[] bytes(JsonNode answer, String member) {
@@ -97,10 +119,10 @@ public final class KmsKey implements WrappingKey {
     throw new RootKeyException(name() + " returned an unexpected response: is it a KMS?");
   }
 
-  private JsonNode call(String operation, String member, byte[] value) {
-    var body =
-        JsonService.json(
-            Map.of("KeyId", settings.key, member, value, "EncryptionContext", CONTEXT));
+  private JsonNode call(String operation, Map<String, ?> members) {
+    var request = new HashMap<String, Object>(members);
+    request.put("EncryptionContext", CONTEXT);
+    var body = JsonService.json(request);
     var answer = service.post("/", signed(operation, body), body);
     if (!answer.isSuccess()) {
       throw refusal(answer);

@@ -4,40 +4,32 @@ import coffer.kms.envelope.TamperedException;
 import coffer.kms.rootkey.RootKeyException;
 import coffer.kms.rootkey.UnreachableKeyException;
 import coffer.kms.rootkey.WrappingKey;
-import coffer.kms.stage.Reason;
-import java.io.IOException;
+import coffer.node.config.seal.Pkcs11Module.Failure;
+import coffer.node.config.seal.Pkcs11Module.Session;
+import coffer.node.config.seal.Pkcs11Module.Token;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.Key;
-import java.security.KeyStore;
-import java.security.Provider;
-import java.security.ProviderException;
 import java.security.SecureRandom;
 import java.util.Arrays;
-import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.ServiceLoader;
-import javax.crypto.Cipher;
-import javax.crypto.spec.IvParameterSpec;
-import org.jspecify.annotations.Nullable;
+import java.util.function.BiFunction;
 
 /**
- * An AES key in a token of a PKCS#11 module, such as an HSM, by the JDK's provider SunPKCS11. It
- * encrypts the two blocks of a random key by AES-CBC, which every module has: an initialization
- * vector, then the ciphertext. Changes to them are noticed by who uses the key.
+ * An AES key in a token of a PKCS#11 module, such as an HSM. It encrypts the two blocks of a random
+ * key by AES-CBC, which every module has: an initialization vector, then the ciphertext. Changes to
+ * them are noticed by who uses the key.
+ *
+ * <p>Each call reads the PIN, logs in and finds the key, so that it fails if a start would.
  */
 public final class Pkcs11Key implements WrappingKey {
-  private static final String PROVIDER = "SunPKCS11";
-  private static final String CIPHER = "AES/CBC/NoPadding";
   private static final int IV_BYTES = 16;
   private static final int WRAPPED_BYTES = IV_BYTES + 32;
 
   private final Settings settings;
-  private @Nullable Session session;
+  private final RefusedPins refusedPins;
 
-  /** A PIN that the token refused: after a few more attempts it would lock itself. */
-  private String refusedPin = "";
+  /** The PIN of this process's last login, unless that failed. */
+  private String acceptedPin = "";
 
   /**
    * The settings of a key in a token.
@@ -48,10 +40,8 @@ public final class Pkcs11Key implements WrappingKey {
    */
   public record Settings(Path module, OptionalLong slot, String key, Secret pin) {}
 
-  /** A token that is logged in. */
-  private record Session(Provider provider, Key key) {}
-
-  public Pkcs11Key(Settings settings) {
+  public Pkcs11Key(Settings settings, RefusedPins refusedPins) {
+    this.refusedPins = refusedPins;
     this.settings = settings;
   }
 
@@ -78,7 +68,7 @@ public final class Pkcs11Key implements WrappingKey {
     var vector = new byte[IV_BYTES];
     new SecureRandom().nextBytes(vector);
     System.arraycopy(vector, 0, wrapped, 0, IV_BYTES);
-    var encrypted = run(Cipher.ENCRYPT_MODE, vector, key);
+    var encrypted = use((session, handle) -> session.encrypt(handle, vector, key));
     System.arraycopy(encrypted, 0, wrapped, IV_BYTES, encrypted.length);
     return wrapped;
   }
@@ -88,111 +78,75 @@ public final class Pkcs11Key implements WrappingKey {
     if (wrapped.length != WRAPPED_BYTES) {
       throw new TamperedException("not wrapped by a PKCS#11 key");
     }
-    return run(
-        Cipher.DECRYPT_MODE,
-        Arrays.copyOf(wrapped, IV_BYTES),
-        Arrays.copyOfRange(wrapped, IV_BYTES, WRAPPED_BYTES));
+    var vector = Arrays.copyOf(wrapped, IV_BYTES);
+    var blocks = Arrays.copyOfRange(wrapped, IV_BYTES, WRAPPED_BYTES);
+    return use((session, handle) -> session.decrypt(handle, vector, blocks));
   }
 
-  private byte[] run(int mode, byte[] vector, byte[] in) {
-    var open = session();
-    try {
-      var cipher = Cipher.getInstance(CIPHER, open.provider);
-      cipher.init(mode, open.key, new IvParameterSpec(vector));
-      return cipher.doFinal(in);
-    } catch (GeneralSecurityException | ProviderException failed) {
-      // A token that was removed needs a new session when it is back.
-      session = null;
-      throw new UnreachableKeyException(name() + " failed: " + reason(failed), failed);
-    }
-  }
-
-  private Session session() {
-    var open = session;
-    if (open == null) {
-      open = open();
-      session = open;
-    }
-    return open;
-  }
-
-  private Session open() {
+  private byte[] use(BiFunction<Session, Long, byte[]> work) {
     if (!Files.isRegularFile(settings.module)) {
       throw new RootKeyException("the PKCS#11 module " + settings.module + " does not exist");
     }
     var pin = settings.pin.read();
-    if (pin.equals(refusedPin)) {
-      throw wrongPin();
+    try {
+      return Pkcs11Module.with(
+          settings.module,
+          module -> {
+            long slot = slot(module);
+            var token = module.token(slot);
+            try (var session = module.open(slot)) {
+              if (token.needsLogin()) {
+                logIn(session, token, pin);
+              }
+              return work.apply(session, find(session));
+            }
+          });
+    } catch (Failure failed) {
+      throw new UnreachableKeyException(name() + " cannot be used: " + failed.getMessage(), failed);
+    }
+  }
+
+  private long slot(Pkcs11Module module) {
+    return module.slots().stream()
+        .filter(id -> settings.slot.orElse(id) == id)
+        .findFirst()
+        .orElseThrow(() -> new Failure("the module has no such slot"));
+  }
+
+  private void logIn(Session session, Token token, String pin) {
+    var subject = "the PKCS#11 token in " + token();
+    var refusal = subject + " refuses the PIN of " + settings.pin.source();
+    if (token.isLocked()) {
+      throw new RefusedPinException(subject + " is locked: its security officer must unlock it");
+    }
+    refusedPins.requireUntried(token.identity(), pin, refusal);
+    // If the token has a new PIN, the checks of all nodes together would lock it within a minute.
+    if (token.countsFailedLogin() && pin.equals(acceptedPin)) {
+      throw new RootKeyException(
+          subject
+              + " has had a failed login, so its PIN may have changed. This node tries none until "
+              + settings.pin.source()
+              + " changes or anybody logs in");
     }
     try {
-      var provider = provider();
-      var store = KeyStore.getInstance("PKCS11", provider);
-      store.load(null, pin.toCharArray());
-      var key = store.getKey(settings.key, null);
-      if (key == null) {
-        throw new RootKeyException(
-            "the token in " + token() + " has no secret key with the label " + settings.key);
+      session.logIn(pin);
+    } catch (Failure failed) {
+      if (!failed.isAboutPin()) {
+        throw failed;
       }
-      return new Session(provider, key);
-    } catch (IOException | GeneralSecurityException | ProviderException failed) {
-      if (isWrongPin(failed)) {
-        refusedPin = pin;
-        throw wrongPin();
-      }
-      throw new UnreachableKeyException(
-          "there is no PKCS#11 token in " + token() + ": " + reason(failed), failed);
+      acceptedPin = "";
+      throw refusedPins.add(token.identity(), pin, refusal + " (" + failed.getMessage() + ")");
     }
+    acceptedPin = pin;
   }
 
-  /** The runtime's list of providers may lack this one, which is loaded for this purpose only. */
-  private Provider provider() {
-    return ServiceLoader.load(Provider.class, ClassLoader.getSystemClassLoader()).stream()
-        .filter(found -> found.type().getSimpleName().equals(PROVIDER))
-        .findFirst()
-        .orElseThrow(
-            () -> new RootKeyException("this Java runtime has no module jdk.crypto.cryptoki"))
-        .get()
-        .configure("--name = coffer\nlibrary = \"" + settings.module + "\"\n" + slotLine());
-  }
-
-  /** The provider reads ids of 31 bits only, but also finds a slot by its place in the list. */
-  private String slotLine() {
-    if (settings.slot.isEmpty()) {
-      return "";
+  private long find(Session session) {
+    var keys = session.secretKeys(settings.key);
+    if (keys.size() != 1) {
+      throw new RootKeyException(
+          "the token in %s has %s secret key with the label %s"
+              .formatted(token(), keys.isEmpty() ? "no" : "more than one", settings.key));
     }
-    long id = settings.slot.getAsLong();
-    if (id >= 0 && id <= Integer.MAX_VALUE) {
-      return "slot = " + id + "\n";
-    }
-    int place = Pkcs11Slots.of(settings.module).indexOf(id);
-    if (place < 0) {
-      throw new ProviderException("the module has no such slot");
-    }
-    return "slotListIndex = " + place + "\n";
-  }
-
-  private RootKeyException wrongPin() {
-    return new RootKeyException(
-        "the PKCS#11 token in " + token() + " refuses the PIN of " + settings.pin.source());
-  }
-
-  private static boolean isWrongPin(Throwable failed) {
-    return codes(failed).filter(code -> code.startsWith("CKR_PIN")).isPresent();
-  }
-
-  /** The module's own error code, if there is one: the messages around it say little. */
-  private static Optional<String> codes(Throwable failed) {
-    for (Throwable each = failed; each != null; each = each.getCause()) {
-      var message = String.valueOf(each.getMessage());
-      int code = message.indexOf("CKR_");
-      if (code >= 0) {
-        return Optional.of(message.substring(code).split("[^A-Z0-9_]", 2)[0]);
-      }
-    }
-    return Optional.empty();
-  }
-
-  private static String reason(Throwable failed) {
-    return codes(failed).orElseGet(() -> Reason.of(failed));
+    return keys.getFirst();
   }
 }

@@ -22,6 +22,11 @@ public final class TransitKey implements WrappingKey {
   private final TokenRenewal renewal;
 
   /**
+   * Vault would create a deleted key again to encrypt, if the token may, and so undo the deletion.
+   */
+  private volatile boolean deleted;
+
+  /**
    * The settings of a transit key.
    *
    * @param url of the server
@@ -61,6 +66,9 @@ public final class TransitKey implements WrappingKey {
 
   @Override
   public byte[] wrap(byte[] key) {
+    if (deleted) {
+      throw new RootKeyException(name() + " has been deleted");
+    }
     return text(call("encrypt", "plaintext", Base64.getEncoder().encodeToString(key)), "ciphertext")
         .getBytes(StandardCharsets.US_ASCII);
   }
@@ -78,6 +86,17 @@ public final class TransitKey implements WrappingKey {
     }
   }
 
+  /** A ciphertext begins with the version of its key, such as {@code vault:v2:}. */
+  @Override
+  public Age ageOf(byte[] wrapped) {
+    return version(wrapped).equals(version(wrap(new byte[1]))) ? Age.CURRENT : Age.OUTDATED;
+  }
+
+  private static String version(byte[] wrapped) {
+    var text = new String(wrapped, StandardCharsets.US_ASCII);
+    return text.substring(0, text.lastIndexOf(':') + 1);
+  }
+
   private String text(JsonNode answer, String member) {
     var text = answer.path("data").path(member).asText("");
     if (text.isEmpty()) {
@@ -91,6 +110,9 @@ public final class TransitKey implements WrappingKey {
         PercentCoding.encode(settings.mount + "/" + operation + "/", true)
             + PercentCoding.encode(settings.key, false);
     var answer = vault.post(path, Map.of(member, value));
+    if (operation.equals("decrypt")) {
+      deleted = VaultClient.reason(answer).contains("key not found");
+    }
     if (!answer.isSuccess()) {
       throw refusal(answer);
     }
@@ -101,6 +123,12 @@ public final class TransitKey implements WrappingKey {
     var reason = VaultClient.reason(answer);
     if (reason.contains("authentication failed")) {
       return new TamperedException("another transit key encrypted this");
+    }
+    if (reason.contains("too old")) {
+      return new RootKeyException(
+          name()
+              + " no longer decrypts with the version that sealed the root key: lower its"
+              + " min_decryption_version until a node has started, and so sealed it anew");
     }
     return new RootKeyException(
         switch (answer.status()) {

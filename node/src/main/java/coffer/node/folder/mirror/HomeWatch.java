@@ -63,15 +63,15 @@ final class HomeWatch {
     return keys;
   }
 
-  /** Runs a change of the authority's files, which {@link #failure} would else take for damage. */
-  void changeAuthority(Runnable change) throws IOException {
+  /** Runs a change of key files, which {@link #failure} would else take for damage. */
+  void changeSecrets(List<String> names, Runnable change) throws IOException {
     seat.drive()
         .ask(
             () -> {
               try {
                 change.run();
               } finally {
-                keys = keys.withAuthorityOf(seat.folder().path());
+                keys = keys.withWritten(names, seat.folder().path());
               }
               return keys;
             })

@@ -134,10 +134,10 @@ final class KeyFiles {
     return changed ? new KeyFiles(now, links) : this;
   }
 
-  /** These files with the certificate authority that the node itself has just written. */
-  KeyFiles withAuthorityOf(Path folder) throws IOException {
+  /** These files with those that the node itself has just written. */
+  KeyFiles withWritten(List<String> names, Path folder) throws IOException {
     var now = new TreeMap<>(files);
-    for (var name : List.of("tls/ca.pem", "tls/ca.key")) {
+    for (var name : names) {
       now.put(name, PrivateFile.read(folder.resolve(name), BYTES_MAX));
     }
     return new KeyFiles(now, links);

@@ -273,18 +273,23 @@ public final class Mirrors implements AutoCloseable {
    * that no start from a mirror brings back the old authority.
    */
   public void changeAuthority(Runnable change) {
+    changeSecrets(List.of("tls/ca.pem", "tls/ca.key"), change);
+  }
+
+  /** Runs a change of these key files, and waits until the mirrors have it. */
+  public void changeSecrets(List<String> names, Runnable change) {
     try {
       synchronized (keyFiles) {
         if (set.isEmpty()) {
           change.run();
           return;
         }
-        set.get().home().changeAuthority(change);
+        set.get().home().changeSecrets(names, change);
       }
       long deadline = System.nanoTime() + KEYS_COPIED_MAX.toNanos();
       while (!set.orElseThrow().sound().stream().allMatch(Mirror::hasCurrentSecrets)) {
         if (System.nanoTime() - deadline > 0 || worker.isStopped()) {
-          throw new IOException("a mirror has not copied the certificate authority");
+          throw new IOException("a mirror has not copied " + String.join(" and ", names));
         }
         LockSupport.parkNanos(KEYS_COPIED_POLL.toNanos());
       }

@@ -18,7 +18,7 @@ import javax.net.ssl.SSLContext;
 /**
  * The calls {@code encrypt} and {@code decrypt} of Vault's transit engine, and the renewal of a
  * token, on loopback, with the answers of OpenBao. It has the keys {@code coffer} and {@code
- * other}, and "encrypts" by naming the key.
+ * other}, and "encrypts" by naming the key and its version.
  */
 final class FakeTransit implements AutoCloseable {
   static final String TOKEN = "s.token-of-the-tests";
@@ -27,6 +27,11 @@ final class FakeTransit implements AutoCloseable {
   private final HttpServer server;
   private final boolean tls;
   volatile boolean sealed;
+  volatile int version = 1;
+  volatile int minDecryptionVersion = 1;
+
+  /** Whether the key is deleted. To encrypt creates it again. */
+  volatile boolean deleted;
 
   /** Where this node redirects to, as a standby does. */
   volatile Optional<String> active = Optional.empty();
@@ -80,13 +85,23 @@ final class FakeTransit implements AutoCloseable {
         answer(
             exchange, 404, error("no handler for route \"" + path + "\". route entry not found."));
       } else if (path.get(3).equals("encrypt")) {
-        var ciphertext = path.get(4) + ":" + request.path("plaintext").asText();
+        deleted = false;
+        var ciphertext = path.get(4) + ":v" + version + ":" + request.path("plaintext").asText();
         answer(exchange, 200, Map.of("data", Map.of("ciphertext", ciphertext)));
+      } else if (deleted) {
+        answer(exchange, 400, error("encryption key not found"));
       } else if (!request.path("ciphertext").asText().startsWith(path.get(4) + ":")) {
         answer(exchange, 400, error("cipher: message authentication failed"));
       } else {
-        var plaintext = request.path("ciphertext").asText().substring(path.get(4).length() + 1);
-        answer(exchange, 200, Map.of("data", Map.of("plaintext", plaintext)));
+        var parts = request.path("ciphertext").asText().split(":", -1);
+        if (Integer.parseInt(parts[1].substring(1)) < minDecryptionVersion) {
+          answer(
+              exchange,
+              400,
+              error("ciphertext or signature version is disallowed by policy (too old)"));
+        } else {
+          answer(exchange, 200, Map.of("data", Map.of("plaintext", parts[2])));
+        }
       }
     }
   }

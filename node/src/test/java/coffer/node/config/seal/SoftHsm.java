@@ -64,13 +64,24 @@ public final class SoftHsm {
             "--so-pin",
             pin));
     for (var key : keys) {
-      var words =
-          new ArrayList<>(
-              List.of("pkcs11-tool", "--module", MODULE.toString(), "--login", "--pin"));
-      words.addAll(List.of(pin, "--keygen", "--key-type", "AES:32", "--label", key));
-      run(configuration, words);
+      addKey(folder, pin, key);
     }
     return configuration;
+  }
+
+  static void addKey(Path folder, String pin, String label)
+      throws IOException, InterruptedException {
+    asUser(folder, pin, "--keygen", "--key-type", "AES:32", "--label", label);
+  }
+
+  /** Logs in to the token, as another application. */
+  static void asUser(Path folder, String pin, String... action)
+      throws IOException, InterruptedException {
+    var words =
+        new ArrayList<>(
+            List.of("pkcs11-tool", "--module", MODULE.toString(), "--login", "--pin", pin));
+    words.addAll(List.of(action));
+    run(folder.resolve("softhsm2.conf"), words);
   }
 
   private static void run(Path configuration, List<String> command)

@@ -10,6 +10,7 @@ import coffer.kms.envelope.TamperedException;
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.rootkey.RootKeyException;
 import coffer.kms.rootkey.UnreachableKeyException;
+import coffer.kms.rootkey.WrappingKey.Age;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.peer.tls.EndpointTls;
 import java.io.IOException;
@@ -58,6 +59,27 @@ final class TransitKeyTest {
       assertArrayEquals(KEY, key(transit).unwrap(wrapped));
       var other = key(transit.url(), "transit", "other", token(FakeTransit.TOKEN));
       assertThrows(TamperedException.class, () -> other.unwrap(wrapped));
+    }
+  }
+
+  @Test
+  void rotationIsNoticedAndADeletionIsNotUndone() throws IOException {
+    try (var transit = FakeTransit.start(Optional.empty())) {
+      var key = key(transit);
+      var wrapped = key.wrap(KEY);
+      assertEquals(Age.CURRENT, key.ageOf(wrapped));
+      transit.version = 2;
+      assertEquals(Age.OUTDATED, key.ageOf(wrapped));
+      transit.minDecryptionVersion = 2;
+      assertReason(
+          "min_decryption_version",
+          assertThrows(RootKeyException.class, () -> key.unwrap(wrapped)));
+      assertArrayEquals(KEY, key.unwrap(key.wrap(KEY)));
+
+      transit.deleted = true;
+      assertThrows(RootKeyException.class, () -> key.unwrap(wrapped));
+      assertReason("has been deleted", assertThrows(RootKeyException.class, () -> key.wrap(KEY)));
+      assertTrue(transit.deleted);
     }
   }
 
