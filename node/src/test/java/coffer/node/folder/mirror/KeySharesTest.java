@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.reader.ShareReader;
+import java.util.Optional;
 import coffer.kms.rootkey.KeySplit;
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.rootkey.RootKeyRotation;
@@ -99,6 +101,9 @@ final class KeySharesTest {
       var numbers = IntStream.range(0, count).filter(at -> (bits >> at & 1) == 1).toArray();
       assertEquals(numbers.length >= needed, give(numbers));
       assertEquals(numbers.length >= needed, thiefGetsTheKey(numbers));
+      assertEquals(
+          Optional.of(key.recognition()).filter(_ -> numbers.length >= needed),
+          ShareReader.keyOn(drives(numbers)).map(read -> RootKey.copyOf(read).recognition()));
     }
   }
 
