@@ -107,6 +107,7 @@ final class MembershipIT {
   @Test
   void inOneZone() throws Exception {
     form(JoinedNodes.ZONE, JoinedNodes.ZONE);
+    loseHostFolder();
     moveAndClone();
     loseTwoDataFolders();
   }
@@ -151,8 +152,10 @@ final class MembershipIT {
     second = new Machine("second", secondZone);
     third = new Machine("third", thirdZone);
     first.start();
+    HealthPages.await(this::keyShares, count -> count == 3);
     together(second::join, third::join);
     awaitWhole();
+    HealthPages.await(this::keyShares, count -> count == 0);
     try (var s3 = first.node.s3()) {
       s3.createBucket(b -> b.bucket(BUCKET));
       s3.putObject(b -> b.bucket(BUCKET).key("large"), RequestBody.fromBytes(LARGE));
@@ -160,6 +163,23 @@ final class MembershipIT {
     HealthPages.await(
         () -> Stream.of(first, second, third).map(each -> shards(each).size()).toList(),
         List.of(3, 3, 3)::equals);
+  }
+
+  private long keyShares() {
+    return machines.stream()
+        .flatMap(each -> Stream.of("data", "disk2", "disk3").map(each.home::resolve))
+        .filter(drive -> Files.exists(drive.resolve("key-share")))
+        .count();
+  }
+
+  private void loseHostFolder() throws IOException {
+    third.stop();
+    Folders.delete(third.data().resolve("root-key").toRealPath().getParent());
+    var said = String.valueOf(assertThrows(IllegalStateException.class, third::start).getCause());
+    assertTrue(said.contains("start this one once with --join"), said);
+    third.join();
+    awaitWhole();
+    assertServes(third);
   }
 
   /** Each gets the address of the next, and the third stays down at first. */
