@@ -60,7 +60,7 @@ final class RootKeyCommand {
     public void run() {
       var remarks = file.equals(RootKeyExport.PIPE) ? System.err : System.out;
       new RootKeyExport(
-              folder.settings(),
+              folder.settingsWithKey(),
               KeyCopyPlace.of(folder.configuration()),
               System.out,
               text -> remarks.println("coffer: " + text))

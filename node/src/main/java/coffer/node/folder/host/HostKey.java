@@ -159,8 +159,8 @@ record HostKey(HostPlace place, NodeSettings configured, DataFolder folder) {
   private RootKeyException missing(Path linked) {
     var expected = file().path();
     return new RootKeyException(
-        ("the root key of %s is not on this machine: %s is missing%s.%s Put your copy of the key"
-                + " there, or into the data folder as root-key, and start again. If the store has"
+        ("the root key of %s is not on this machine: %s is missing%s. Put your copy of the key"
+                + " there, or into the data folder as root-key, and start again.%s If the store has"
                 + " another host folder, a passphrase, a key file or a seal, configure that")
             .formatted(
                 configured.data(),
@@ -174,12 +174,12 @@ record HostKey(HostPlace place, NodeSettings configured, DataFolder folder) {
   private String otherWay() {
     var shares = new StoppedShares(configured, folder.path());
     if (shares.exist()) {
-      return " The drives do not give it: %s. Mount the others, or give them with --drive."
+      return " Or mount more of the drives, and give them with --drive: %s."
           .formatted(shares.verdict());
     }
     return folder.peers().size() > 1
-        ? " To get it from another node, start this one once with --join, --cluster-id and a new"
-            + " join token."
+        ? " Or, to get it from another node, start this one once with --join, --cluster-id and a"
+            + " new join token."
         : "";
   }
 
