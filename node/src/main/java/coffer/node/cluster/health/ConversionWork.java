@@ -2,8 +2,8 @@ package coffer.node.cluster.health;
 
 import coffer.node.cluster.status.Activity;
 import coffer.node.cluster.status.Activity.Kind;
-import coffer.node.index.record.ConversionProgress;
-import coffer.node.index.record.ConversionProgress.Stage;
+import coffer.node.index.conversion.ConversionProgress;
+import coffer.node.index.conversion.ConversionProgress.Stage;
 import java.util.List;
 import java.util.Optional;
 

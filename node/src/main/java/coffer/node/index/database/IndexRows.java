@@ -2,11 +2,11 @@ package coffer.node.index.database;
 
 import coffer.kms.durable.DurableFile;
 import coffer.kms.stage.Reason;
+import coffer.node.index.conversion.ConversionProgress;
 import coffer.node.index.log.DamagedLogException;
 import coffer.node.index.log.LogApplier;
 import coffer.node.index.log.LogPosition;
 import coffer.node.index.log.LoggedEntries;
-import coffer.node.index.record.ConversionProgress;
 import coffer.node.index.row.CorruptRowException;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.PositionCodec;

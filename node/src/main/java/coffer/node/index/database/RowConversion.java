@@ -1,7 +1,7 @@
 package coffer.node.index.database;
 
-import coffer.node.index.record.ConversionProgress;
-import coffer.node.index.record.ConversionProgress.Stage;
+import coffer.node.index.conversion.ConversionProgress;
+import coffer.node.index.conversion.ConversionProgress.Stage;
 import coffer.node.index.row.CorruptRowException;
 import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowKeys;

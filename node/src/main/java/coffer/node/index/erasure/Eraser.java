@@ -1,8 +1,8 @@
 package coffer.node.index.erasure;
 
 import coffer.kms.stage.Backoff;
+import coffer.node.index.conversion.ConversionProgress;
 import coffer.node.index.database.TableErasure;
-import coffer.node.index.record.ConversionProgress;
 import coffer.node.index.record.ErasureScope;
 import coffer.node.index.row.RowKeys;
 import coffer.node.runtime.Waiter;

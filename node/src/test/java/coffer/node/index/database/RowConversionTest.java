@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.index.conversion.ConversionProgress.Stage;
 import coffer.node.index.database.EntryGuard.Readers;
 import coffer.node.index.log.KilledFolder;
 import coffer.node.index.log.LogPosition;
-import coffer.node.index.record.ConversionProgress.Stage;
 import coffer.node.index.row.ForgedRowException;
 import coffer.node.index.row.PositionCodec;
 import coffer.node.index.row.RowBinding;

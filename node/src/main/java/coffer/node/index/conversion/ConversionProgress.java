@@ -1,4 +1,4 @@
-package coffer.node.index.record;
+package coffer.node.index.conversion;
 
 /**
  * How far a replica has converted the rows that earlier releases wrote in the clear.
