@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The mount table of a container, which tells whether a folder outlives the container. */
+/** The mount table, which tells whether a folder outlives the container of this process. */
 final class ContainerVolumes {
   /** The image sets this property. */
   private static final String IN_CONTAINER = "coffer.container";
@@ -49,12 +49,20 @@ final class ContainerVolumes {
               .replaceAll(code -> "\\" + Character.toString(Integer.parseInt(code.group(1), 8))));
     }
 
+    boolean isOverlay() {
+      return type.contains("overlay");
+    }
+
+    boolean isMemory() {
+      return type.equals("tmpfs") || type.equals("ramfs");
+    }
+
     /** What makes it end with the container or its pod, if anything does. */
     Optional<String> transience() {
-      if (point.getParent() == null) {
-        return Optional.of("on no volume");
+      if (isOverlay()) {
+        return Optional.of("on an overlay file system");
       }
-      if (type.equals("tmpfs") || type.equals("ramfs")) {
+      if (isMemory()) {
         return Optional.of("only in memory");
       }
       if (root.toString().contains("/kubernetes.io~empty-dir/")) {
@@ -88,6 +96,38 @@ final class ContainerVolumes {
     }
   }
 
+  /**
+   * Does as {@link #requireOutlasting} where there is a mount table. Coffer's image has the
+   * stricter check.
+   */
+  static void requireOfDefault(Path host, Path data) {
+    if (Files.isReadable(TABLE)) {
+      new ContainerVolumes(table())
+          .requireOutlasting(HostFolder.resolved(host), HostFolder.resolved(data));
+    }
+  }
+
+  /**
+   * For any container or machine. Both paths are absolute, and without links.
+   *
+   * @throws StartException if the data would outlive the key in the host folder
+   */
+  void requireOutlasting(Path host, Path data) {
+    var transience = mountOf(host).transience();
+    var ofData = mountOf(data);
+    // An engine gives a volume without a name, or an emptyDir, to the container's successor.
+    boolean endsToo =
+        ofData.isOverlay() || ofData.isMemory() || ofData.transience().equals(transience);
+    if (transience.isPresent() && !endsToo) {
+      throw new StartException(
+          ("the root key would end with this container or boot, and the data in %s would not: the"
+                  + " host folder %s is %s. Name a folder that lasts, apart from the data, with"
+                  + " --host-folder, COFFER_HOST_FOLDER or the setting host-folder. If this one"
+                  + " does last, name it")
+              .formatted(data, host, transience.get()));
+    }
+  }
+
   private static List<String> table() {
     try {
       // The JVM of the image has no locale, and then takes only ASCII for paths.
@@ -109,7 +149,8 @@ final class ContainerVolumes {
    */
   void requireLasting(Path host, List<Path> drives, String content) {
     var volume = mountOf(host);
-    var transience = volume.transience();
+    var transience =
+        volume.point().getParent() == null ? Optional.of("on no volume") : volume.transience();
     if (transience.isPresent()) {
       throw new StartException(
           "%s would end with this container, since the host folder %s is %s. %s"

@@ -146,6 +146,9 @@ public record HostFolder(Optional<Path> location, boolean isNamed) {
     if (settings.rootKey() instanceof RootKeySource.GeneratedFile) {
       var drives = Stream.concat(Stream.of(settings.data()), settings.drives().stream());
       ContainerVolumes.requireOfThisProcess(path(), drives.toList(), "the root key");
+      if (!isNamed) {
+        ContainerVolumes.requireOfDefault(path(), settings.data());
+      }
     }
   }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -58,6 +59,36 @@ final class ContainerVolumesTest {
     var message = assertThrows(StartException.class, () -> check("/keys", table)).getMessage();
     assertTrue(message.contains(reason), message);
     assertTrue(message.contains("docker run -v coffer:/data -v coffer-keys:/keys"), message);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "overlay, ext4, true",
+    "fuse.fuse-overlayfs, xfs, true",
+    "tmpfs, ext4, true",
+    "ramfs, nfs4, true",
+    "overlay, overlay, false",
+    "overlay, tmpfs, false",
+    "ext4, ext4, false",
+    "ext4, tmpfs, false"
+  })
+  void outsideTheImageTheDataMustNotOutliveTheKey(String home, String data, boolean refused) {
+    var table = List.of(mount("0:50", "/", "/", home), mount("8:1", "/", "/data", data));
+    Executable check =
+        () -> new ContainerVolumes(table).requireOutlasting(Path.of("/root"), Path.of("/data"));
+    if (refused) {
+      assertThrows(StartException.class, check);
+    } else {
+      assertDoesNotThrow(check);
+    }
+  }
+
+  @Test
+  void dataOnAVolumeWithoutANameOutlivesOnlyAKeyElsewhere() {
+    var volumes = new ContainerVolumes(List.of(ROOT, mount("8:1", "/ID/_data", "/data", "ext4")));
+    var data = Path.of("/data/node");
+    assertThrows(StartException.class, () -> volumes.requireOutlasting(Path.of("/root"), data));
+    volumes.requireOutlasting(Path.of("/data/home"), data);
   }
 
   @Test
