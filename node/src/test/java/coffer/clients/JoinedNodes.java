@@ -28,7 +28,7 @@ final class JoinedNodes implements AutoCloseable {
   private final List<String> options;
   private final InstantSource clock;
 
-  private interface Step<T, R> {
+  interface Step<T, R> {
     R apply(T to) throws Exception;
   }
 
@@ -144,10 +144,10 @@ final class JoinedNodes implements AutoCloseable {
         });
   }
 
-  private static <T, R> List<R> together(List<T> all, Step<T, R> step)
+  static <T, R> List<R> together(List<T> all, Step<T, R> step)
       throws ExecutionException, InterruptedException {
     var calls = all.stream().<Callable<R>>map(one -> () -> step.apply(one)).toList();
-    try (var threads = Executors.newFixedThreadPool(calls.size())) {
+    try (var threads = Executors.newCachedThreadPool()) {
       var results = new ArrayList<R>();
       for (var result : threads.invokeAll(calls)) {
         results.add(result.get());

@@ -100,6 +100,11 @@ final class LoopDisk implements AutoCloseable {
     return folder;
   }
 
+  /** The raw blocks, which are complete after a {@link #flush}. */
+  Path image() {
+    return image;
+  }
+
   /**
    * Copies a tree as a killed process may leave it: all of it can be read, and some of it is not on
    * the disk yet.
