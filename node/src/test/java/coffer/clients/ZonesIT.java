@@ -92,10 +92,17 @@ final class ZonesIT {
     clients.getFirst().createBucket(bucket -> bucket.bucket("saved"));
     put(clients.getFirst(), "saved", "large", large);
     var place = folder.resolve("backups").toString();
-    var made = Coffer.run("backup", "--to", place, "--data", cluster.data(2, 1).toString());
+    var key = folder.resolve("key").toString();
+    Coffer.run("root-key", "export", key, "--data=" + cluster.data(3, 1));
+    // The export on one node counts on the others.
+    var made =
+        Coffer.launch(
+            Map.of("COFFER_ROOT_KEY_SAVED", "false"),
+            "backup",
+            "--to=" + place,
+            "--data=" + cluster.data(2, 1));
     assertTrue(made.endsWith("exit 0"), made);
     var data = folder.resolve("data");
-    var key = cluster.data(1, 1).resolve("root-key").toString();
     var restored =
         Coffer.run("restore", "--from", place, "--data", data.toString(), "--root-key", key);
     assertTrue(restored.endsWith("exit 0"), restored);

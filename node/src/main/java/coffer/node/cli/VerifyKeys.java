@@ -125,7 +125,7 @@ final class VerifyKeys implements AutoCloseable {
       return new Attempt(Optional.of(key), Optional.empty());
     } catch (StartException none) {
       var refusal = given ? Optional.of(Reason.of(none)) : Optional.<String>empty();
-      refusal.ifPresent(report);
+      refusal.filter(reason -> !lastRefusal.equals(Optional.of(reason))).ifPresent(report);
       return new Attempt(Optional.empty(), refusal);
     }
   }

@@ -68,7 +68,7 @@ public final class BackupRootKey implements AutoCloseable {
       }
       return fromBackups(own, keys, source);
     } catch (RootKeyException refused) {
-      throw new StartException(refused.getMessage() + "; nothing was written");
+      throw new StartException(Reason.of(refused));
     }
   }
 
@@ -202,7 +202,7 @@ public final class BackupRootKey implements AutoCloseable {
         }
       }
     } catch (RootKeyException refused) {
-      throw new StartException(refused.getMessage() + "; nothing was written");
+      throw new StartException(Reason.of(refused));
     }
   }
 

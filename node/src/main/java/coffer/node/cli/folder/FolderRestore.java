@@ -70,9 +70,13 @@ public final class FolderRestore {
       NodeSettings settings, HostFolder host, BackupPlace place, String id, Optional<Path> keyFile)
       throws IOException {
     var manifest = Manifest.of(place, id);
-    var key = BackupRootKey.open(manifest, SavedKeys.in(place), settings.rootKey(), keyFile);
-    key.requireFit();
-    return new FolderRestore(settings, host, manifest, key, keyFile);
+    try {
+      var key = BackupRootKey.open(manifest, SavedKeys.in(place), settings.rootKey(), keyFile);
+      key.requireFit();
+      return new FolderRestore(settings, host, manifest, key, keyFile);
+    } catch (StartException refused) {
+      throw new StartException(refused.getMessage() + "; nothing was written");
+    }
   }
 
   /** A restore that was given the key shows that the operator has it. */
