@@ -4,6 +4,7 @@ import coffer.kms.envelope.SaltedGcm;
 import coffer.kms.key.KmsException.Code;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
@@ -25,9 +26,12 @@ import java.util.HexFormat;
  * itself.
  *
  * @param materialId 64 hex digits
- * @param bytes the whole blob
+ * @param header everything before the ciphertext
+ * @param nonce the salt, or the nonce of version 1
+ * @param sealed ciphertext and tag
  */
-public record CiphertextBlob(String keyArn, String materialId, byte[] bytes) {
+public record CiphertextBlob(
+    String keyArn, String materialId, byte[] header, byte[] nonce, byte[] sealed) {
   static final byte WITH_NONCE = 1;
   static final byte WITH_SALT = 2;
   static final int ARN_OFFSET = 3;
@@ -37,7 +41,7 @@ public record CiphertextBlob(String keyArn, String materialId, byte[] bytes) {
   static final int TAG_BYTES = 16;
 
   /** Everything before the salt or nonce. */
-  static byte[] header(byte version, String keyArn, String materialId) {
+  static byte[] prefix(byte version, String keyArn, String materialId) {
     var arn = keyArn.getBytes(StandardCharsets.US_ASCII);
     return ByteBuffer.allocate(ARN_OFFSET + arn.length + MATERIAL_ID_BYTES)
         .put(version)
@@ -64,16 +68,23 @@ public record CiphertextBlob(String keyArn, String materialId, byte[] bytes) {
     return new CiphertextBlob(
         new String(bytes, ARN_OFFSET, arnBytes, StandardCharsets.US_ASCII),
         HexFormat.of().formatHex(bytes, idAt, idAt + MATERIAL_ID_BYTES),
-        bytes);
+        Arrays.copyOf(bytes, textAt),
+        Arrays.copyOfRange(bytes, idAt + MATERIAL_ID_BYTES, textAt),
+        Arrays.copyOfRange(bytes, textAt, bytes.length));
   }
 
   boolean hasSalt() {
-    return bytes[0] == WITH_SALT;
+    return header[0] == WITH_SALT;
   }
 
-  /** The length of the {@link #header}. */
-  int headerBytes() {
-    return ARN_OFFSET + keyArn.length() + MATERIAL_ID_BYTES;
+  /** The whole blob. */
+  byte[] bytes() {
+    return ByteBuffer.allocate(header.length + sealed.length).put(header).put(sealed).array();
+  }
+
+  /** The length of the {@link #prefix}. */
+  int prefixBytes() {
+    return header.length - nonce.length;
   }
 
   /** The error for ciphertexts that cannot be decrypted. Like KMS, it gives no reason. */

@@ -69,11 +69,22 @@ public record KmsEnvironment(
 
   public static KmsEnvironment of(
       KeyRing ring, MaterialSealer sealer, SecureRandom random, Clock clock, String region) {
-    return of(ring, sealer, random, clock, region, new PrincipalBinding(ring), () -> true);
+    return of(ring, sealer, random, clock, region, new PrincipalBinding(ring));
+  }
+
+  /** An environment with the given binding for the principals of key policies and grants. */
+  public static KmsEnvironment of(
+      KeyRing ring,
+      MaterialSealer sealer,
+      SecureRandom random,
+      Clock clock,
+      String region,
+      PrincipalBinding principals) {
+    return of(ring, sealer, random, clock, region, principals, () -> true);
   }
 
   /**
-   * An environment with the given binding for the principals of key policies and grants.
+   * The same for a node of a cluster, whose other nodes may run an earlier release.
    *
    * @param allReadSalts whether all nodes can read version 2 of {@link CiphertextBlob}
    */

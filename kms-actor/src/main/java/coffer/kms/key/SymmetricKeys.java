@@ -40,7 +40,7 @@ public final class SymmetricKeys {
     var material = key.current();
     boolean salted = allReadSalts.getAsBoolean();
     var header =
-        CiphertextBlob.header(
+        CiphertextBlob.prefix(
             salted ? CiphertextBlob.WITH_SALT : CiphertextBlob.WITH_NONCE,
             key.arn(),
             material.id());
@@ -66,7 +66,7 @@ public final class SymmetricKeys {
     try {
       return blob.hasSalt()
           ? SALTED
-              .open(secret, blob.bytes(), blob.headerBytes(), canonical)
+              .open(secret, blob.bytes(), blob.prefixBytes(), canonical)
               .orElseThrow(CiphertextBlob::invalid)
           : decryptWithNonce(secret, blob, canonical);
     } finally {
@@ -94,7 +94,7 @@ public final class SymmetricKeys {
 
   private static byte[] decryptWithNonce(byte[] secret, CiphertextBlob blob, byte[] context) {
     var bytes = blob.bytes();
-    int textAt = blob.headerBytes() + CiphertextBlob.NONCE_BYTES;
+    int textAt = blob.header().length;
     try {
       return withNonce(Cipher.DECRYPT_MODE, secret, bytes, textAt, context)
           .doFinal(bytes, textAt, bytes.length - textAt);
