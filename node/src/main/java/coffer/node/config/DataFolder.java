@@ -86,6 +86,12 @@ public final class DataFolder implements AutoCloseable {
       }
     } catch (AccessDeniedException denied) {
       var user = ProcessUser.name();
+      var file = Path.of(String.valueOf(denied.getFile()));
+      if (Files.isSymbolicLink(file) && SecretLinks.NAMES.stream().anyMatch(file::endsWith)) {
+        throw new StartException(
+            "the user %s may not use %s, to which %s leads: as root, give the host folder to that user"
+                .formatted(user, SecretLinks.target(file), file));
+      }
       throw new StartException(
           "the user %s may not use %s: as root, mkdir -p %s && chown -R %s %s"
               .formatted(user, denied.getFile(), path, user, path));
