@@ -95,6 +95,7 @@ public final class SimulatedNode {
     var options = new ArrayList<>(id.isEmpty() ? joinOptions.get() : List.of());
     options.addAll(List.of("--zone", zone, "--cluster-host", host.address()));
     options.addAll(List.of("--config", host.folder().resolve("coffer.conf").toString()));
+    options.addAll(List.of("--host-folder", host.folder().resolve("state").toString()));
     for (var device : configured) {
       options.add(device == configured.getFirst() ? "--data" : "--drive");
       options.add(device.folder().toString());
