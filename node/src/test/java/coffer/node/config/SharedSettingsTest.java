@@ -54,7 +54,7 @@ final class SharedSettingsTest {
           "zones may differ in how long they serve alone",
           "cut-off-limit",
           "it describes the machine",
-          "data drives zone simulated-zones file-systems index-cache kept-log-size",
+          "data drives host-folder zone simulated-zones file-systems index-cache kept-log-size",
           "it describes how clients reach this node",
           """
           host port domains tls tls-certificate-file tls-key-file trusted-proxies drain.delay

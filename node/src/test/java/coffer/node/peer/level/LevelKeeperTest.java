@@ -17,10 +17,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class LevelKeeperTest implements Members, LevelKeeper.Region {
+  private static final int OWN = FeatureLevel.OWN.number();
+
   private final ClusterLevel level = new ClusterLevel();
 
   /** Of the nodes that are up. */
-  private final Map<String, Integer> answers = new HashMap<>(Map.of("b", 5, "c", 4));
+  private final Map<String, Integer> answers = new HashMap<>(Map.of("b", OWN, "c", OWN - 1));
 
   private final List<List<Sighting>> noted = new ArrayList<>();
   private boolean leads = true;
@@ -70,7 +72,7 @@ final class LevelKeeperTest implements Members, LevelKeeper.Region {
     answers.remove("c");
     keeper.check();
 
-    assertEquals(List.of(List.of(new Sighting("a", 1, 5), new Sighting("b", 1, 5))), noted);
+    assertEquals(List.of(List.of(new Sighting("a", 1, OWN), new Sighting("b", 1, OWN))), noted);
   }
 
   @Test
@@ -85,7 +87,7 @@ final class LevelKeeperTest implements Members, LevelKeeper.Region {
 
   @Test
   void levelRisesWhenTheLastEarlierNodeHasBeenRemoved() {
-    store(4, 5);
+    store(OWN - 1, OWN);
     keeper.check();
 
     assertEquals(List.of(List.of()), noted);
@@ -93,20 +95,20 @@ final class LevelKeeperTest implements Members, LevelKeeper.Region {
 
   @Test
   void nodeThatWasPutBackIsFoundInOneTurnOfAll() {
-    store(5, 5);
+    store(OWN, OWN);
     all().forEach(each -> keeper.check());
 
     assertEquals(2, questions);
-    assertEquals(List.of(List.of(new Sighting("c", 5, 4))), noted);
+    assertEquals(List.of(List.of(new Sighting("c", OWN, OWN - 1))), noted);
   }
 
   @Test
   void nodeRestartsAtALevelThatItDoesNotKnow() {
-    store(5, 6);
+    store(OWN, OWN + 1);
     keeper.check();
     assertEquals(0, restarts);
 
-    store(6, 6);
+    store(OWN + 1, OWN + 1);
     keeper.check();
     assertEquals(1, restarts);
   }
