@@ -105,6 +105,12 @@ public final class XmlWriter {
     return this;
   }
 
+  /** As {@link #text(Tag, String)}, for a number, a date or a constant, which needs no escapes. */
+  public XmlWriter plain(Tag tag, String value) {
+    out.append(tag.start).append(value).append(tag.end);
+    return this;
+  }
+
   /**
    * Ensures the capacity for a document of the given length, which avoids repeated reallocation.
    */

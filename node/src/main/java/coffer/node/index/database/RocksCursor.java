@@ -13,6 +13,8 @@ final class RocksCursor implements RowCursor {
   /** Key of the current row, once it was read. */
   private byte @Nullable [] key;
 
+  private boolean valid;
+
   RocksCursor(RocksIterator rows, RowGuard.Reading values) {
     this.rows = rows;
     this.values = values;
@@ -27,7 +29,7 @@ final class RocksCursor implements RowCursor {
 
   @Override
   public boolean valid() {
-    return rows.isValid();
+    return valid;
   }
 
   @Override
@@ -54,7 +56,8 @@ final class RocksCursor implements RowCursor {
 
   /** An invalid iterator is at its end or has failed; only its status tells which. */
   private void check() {
-    if (!rows.isValid()) {
+    valid = rows.isValid();
+    if (!valid) {
       try {
         rows.status();
       } catch (RocksDBException e) {

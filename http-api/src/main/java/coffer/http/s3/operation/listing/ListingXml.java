@@ -119,14 +119,14 @@ public final class ListingXml {
   static void entry(
       XmlWriter xml, Bucket bucket, ObjectInfo object, KeyEncoding text, boolean owner) {
     xml.text(KEY, text.of(object.key()));
-    xml.text(LAST_MODIFIED, HttpDates.xml(object.lastModified()));
+    xml.plain(LAST_MODIFIED, HttpDates.xml(object.lastModified()));
     xml.text(ETAG, EntityTags.quoted(object.etag()));
     if (object.checksum().isPresent()) {
       var checksum = object.checksum().get();
-      xml.text(CHECKSUM_ALGORITHM, checksum.algorithm().name());
-      xml.text(CHECKSUM_TYPE, checksum.type().name());
+      xml.plain(CHECKSUM_ALGORITHM, checksum.algorithm().name());
+      xml.plain(CHECKSUM_TYPE, checksum.type().name());
     }
-    xml.text(SIZE, Long.toString(object.size()));
+    xml.plain(SIZE, Long.toString(object.size()));
     if (owner) {
       identity(xml, "Owner", BucketAcl.ownerOf(bucket, object.headers()));
     }
