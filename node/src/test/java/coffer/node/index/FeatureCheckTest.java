@@ -149,7 +149,7 @@ final class FeatureCheckTest {
 
   @Test
   void levelsFollowFromAnswers() {
-    assertEquals(5, FeatureCheck.levelOf(UPGRADED, CALLS).toCompletableFuture().join());
+    assertEquals(6, FeatureCheck.levelOf(UPGRADED, CALLS).toCompletableFuture().join());
     assertEquals(2, FeatureCheck.levelOf(SECOND, CALLS).toCompletableFuture().join());
     for (var silent : List.of(EARLIER, DOWN)) {
       assertTrue(

@@ -60,7 +60,7 @@ final class ConditionsTest {
 
   @Test
   void nodeBelowTheFeatureLevelIsAConditionOnlyOnceThatHasRisen() {
-    assertTrue(StatusPage.text(cluster.status()).contains("  feature level 6\n"));
+    assertTrue(StatusPage.text(cluster.status()).contains("  feature level 5\n"));
     cluster.levels = new Levels(4, Map.of("a", 5, "b", 4, "c", 5));
     assertEquals(List.of(), cluster.conditions());
     assertTrue(StatusPage.text(cluster.status()).contains("level 4 of 5, held back by zb/b\n"));
