@@ -1,5 +1,6 @@
 package coffer.node.config;
 
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -45,15 +46,22 @@ public record ClusterSettings(String host, OptionalInt port, Optional<Join> join
    * @throws StartException for invalid or incomplete options
    */
   static Optional<ClusterSettings> of(
-      NodeOptions options, Optional<String> clusterId, Environment environment) {
+      NodeOptions options, Path data, Optional<String> clusterId, Environment environment) {
     options.clusterPort().ifPresent(port -> check(port >= 1 && port <= PORT_MAX, "--cluster-port"));
-    if (options.clusterHost().isEmpty()) {
+    var host = options.clusterHost().or(() -> options.join().flatMap(_ -> rememberedHost(data)));
+    if (host.isEmpty()) {
       check(options.clusterPort().isEmpty() && options.join().isEmpty(), "--cluster-host");
       return Optional.empty();
     }
     var join = options.join().map(address -> join(options, address, clusterId, environment));
-    return Optional.of(
-        new ClusterSettings(options.clusterHost().orElseThrow(), options.clusterPort(), join));
+    return Optional.of(new ClusterSettings(host.get(), options.clusterPort(), join));
+  }
+
+  /** A member that is told to start with {@code --join} keeps its address, as at any start. */
+  private static Optional<String> rememberedHost(Path data) {
+    return DataFolder.exists(data)
+        ? DataFolder.openUnlocked(data).place().map(DataFolder.Place::host)
+        : Optional.empty();
   }
 
   private static Join join(

@@ -320,7 +320,7 @@ public record NodeSettings(
             file.flag("strict-sessions"),
             file.optionalFlag("new-buckets-unblocked"),
             file.newBucketOwnership(),
-            ClusterSettings.of(options, store, environment),
+            ClusterSettings.of(options, data, store, environment),
             store,
             clients,
             UpkeepSettings.of(file),

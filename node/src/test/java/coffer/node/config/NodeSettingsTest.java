@@ -69,6 +69,21 @@ final class NodeSettingsTest {
   }
 
   @Test
+  void onlyAMemberJoinsWithoutNamingItsAddress(@TempDir Path data) {
+    try (var member = DataFolder.open(data, "zone1-az1")) {
+      String[] join = {
+        "serve", "--data=" + data, "--join=b:7350", "--cluster-id=" + member.clusterId()
+      };
+      var refused = assertThrows(StartException.class, () -> settings(Map.of(), join));
+      assertEquals("--cluster-port and --join need --cluster-host", refused.getMessage());
+      member.save(new DataFolder.Place("a", 7360, false, false));
+      var cluster = settings(Map.of(), join).cluster().orElseThrow();
+      assertEquals("a", cluster.host());
+      assertEquals("b", cluster.join().orElseThrow().host());
+    }
+  }
+
+  @Test
   void clusterIdWithoutJoinNamesTheStoreOfAStandaloneNode() {
     var id = ClusterId.generate();
     var settings = settings(Map.of(), "serve", "--cluster-id", id.toUpperCase(Locale.ROOT));
