@@ -61,6 +61,10 @@ final class KeyExportIT {
       assertEnds(0, "exported root key", export(data, copy));
       assertEnds(0, Files.readString(copy), export(data, "-"));
       assertEnds(0, "verified", Coffer.launch(UNDECLARED, "backup", "verify", to));
+      var absent = folder.resolve("absent").toString();
+      var unreadable = Map.of("COFFER_ROOT_PASSPHRASE_FILE", absent);
+      assertEnds(1, "would fail", Coffer.launch(unreadable, "backup", "verify", to));
+      assertEnds(1, "would fail", Coffer.run("backup", "verify", to, "--config=" + absent));
       assertEquals(KeyCustody.EXPORTED, backUp(server));
       JoinedNodes.await(server, status -> status.lastBackup() != null);
 

@@ -117,10 +117,13 @@ final class VerifyKeys implements AutoCloseable {
   }
 
   private Attempt asRestore(Manifest manifest) {
-    boolean given = keyFile.isPresent();
+    // A passphrase or a configuration that cannot be read would fail a restore too.
+    boolean given = keyFile.isPresent() || folder.namesKeySource();
     try {
       var source = folder.configured().rootKey();
-      given |= RootKeyCopy.sealedFile(source).filter(name -> has(name, manifest)).isPresent();
+      given =
+          keyFile.isPresent()
+              || RootKeyCopy.sealedFile(source).filter(name -> has(name, manifest)).isPresent();
       var key = BackupRootKey.open(manifest, saved, source, keyFile);
       return new Attempt(Optional.of(key), Optional.empty());
     } catch (StartException none) {

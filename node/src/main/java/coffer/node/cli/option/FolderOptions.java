@@ -94,6 +94,13 @@ public final class FolderOptions {
         NodeOptions.ofFolder(data, config, drives).withHostFolder(hostFolder), System.getenv());
   }
 
+  /** Whether the caller has named a passphrase, or a configuration file that may select a key. */
+  public boolean namesKeySource() {
+    return config != null
+        || Stream.of("COFFER_ROOT_PASSPHRASE", "COFFER_ROOT_PASSPHRASE_FILE")
+            .anyMatch(name -> !System.getenv().getOrDefault(name, "").isBlank());
+  }
+
   /** Whether the folder has a store, or may have one that this user cannot see. */
   boolean hasStore() {
     try {
