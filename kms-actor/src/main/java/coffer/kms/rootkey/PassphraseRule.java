@@ -1,5 +1,6 @@
 package coffer.kms.rootkey;
 
+import java.nio.CharBuffer;
 import java.util.Arrays;
 import java.util.List;
 
@@ -10,6 +11,9 @@ import java.util.List;
  * <p>A passphrase needs {@value #CHARACTERS_MIN} characters that count. A character does not count
  * if it and the three before it appear earlier in the passphrase, or in a sequence that everybody
  * tries. Case is ignored.
+ *
+ * <p>Without a UTF-8 locale, Java reads each byte of a variable that is outside ASCII as U+FFFD. A
+ * key under such a passphrase would not open with the one that the operator has kept.
  */
 public final class PassphraseRule {
   private static final int CHARACTERS_MIN = 16;
@@ -39,13 +43,22 @@ public final class PassphraseRule {
       }
     }
     Arrays.fill(text, '\0');
-    return counted >= CHARACTERS_MIN;
+    return counted >= CHARACTERS_MIN && !isGarbled(passphrase);
+  }
+
+  private static boolean isGarbled(char[] passphrase) {
+    return CharBuffer.wrap(passphrase).chars().anyMatch(character -> character == '\uFFFD');
   }
 
   /**
    * @throws RootKeyException with the rule, and a way to make a passphrase
    */
   public static void require(char[] passphrase) {
+    if (isGarbled(passphrase)) {
+      throw new RootKeyException(
+          "the passphrase has letters that this locale cannot read, so it would not open the key"
+              + " elsewhere: set LC_ALL=C.UTF-8, or use COFFER_ROOT_PASSPHRASE_FILE");
+    }
     if (!accepts(passphrase)) {
       throw new RootKeyException(
           "the passphrase is too easy to guess for whoever gets a drive or a backup: it needs "

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.kms.rootkey.RootKeySource.GeneratedFile;
 import coffer.kms.rootkey.RootKeySource.Passphrase;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -53,6 +54,18 @@ final class PassphraseRuleTest {
       })
   void wordsAreAccepted(String passphrase) {
     assertTrue(PassphraseRule.accepts(passphrase.toCharArray()));
+  }
+
+  @Test
+  void oneThatTheLocaleHasGarbledSealsNoKey() {
+    var kept = "gr\u00fcne eiche feige tram";
+    var read = new String(kept.getBytes(StandardCharsets.UTF_8), StandardCharsets.US_ASCII);
+    assertTrue(PassphraseRule.accepts(kept.toCharArray()));
+    assertFalse(PassphraseRule.accepts(read.toCharArray()));
+    var garbled = new Passphrase(read.toCharArray());
+    var refused = assertThrows(RootKeyException.class, () -> RootKeys.open(garbled, data));
+    assertTrue(String.valueOf(refused.getMessage()).contains("LC_ALL"), refused::getMessage);
+    assertFalse(Files.exists(data.resolve(RootKeys.SEALED_FILE)));
   }
 
   @Test

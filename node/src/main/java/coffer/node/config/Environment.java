@@ -121,6 +121,10 @@ record Environment(Map<String, String> variables) {
     if (!secret.equals(secret.strip())) {
       return Optional.of("begins or ends with white space or a line break");
     }
+    if (secret.contains("\uFFFD")) {
+      return Optional.of(
+          "has letters that cannot be read without LC_ALL=C.UTF-8, and for each a placeholder");
+    }
     boolean quoted =
         secret.length() > 1
             && Arrays.asList("\"\"", "''")
