@@ -1,6 +1,7 @@
 package coffer.node.start;
 
 import coffer.kms.rootkey.PassphraseRule;
+import coffer.kms.rootkey.RootKeyException;
 import coffer.kms.rootkey.RootKeySource;
 import coffer.kms.rootkey.RootKeys;
 import coffer.node.cluster.join.JoinClient;
@@ -125,7 +126,14 @@ public final class ClusterFolder implements LocalCluster.Commands {
       RootKeySource source,
       Clock clock) {
     if (source instanceof RootKeySource.Passphrase(char[] characters)) {
-      PassphraseRule.require(characters);
+      try {
+        PassphraseRule.require(characters);
+      } catch (RootKeyException weak) {
+        throw new StartException(
+            weak.getMessage()
+                + ". If the cluster has this passphrase, first change it with coffer root-key"
+                + " passphrase on the node that --join names");
+      }
     }
     var reply = JoinClient.join(join.host(), join.port(), join.clusterId(), join.tokenToJoin());
     try {

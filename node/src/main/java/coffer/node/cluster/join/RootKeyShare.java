@@ -108,8 +108,10 @@ public record RootKeyShare(Form form, byte[] key, byte[] check) {
       switch (source) {
         case GeneratedFile() ->
             write(SecretLinks.target(dataDir.resolve(RootKeys.GENERATED_FILE)), key);
-        case Passphrase passphrase -> write(dataDir.resolve(RootKeys.SEALED_FILE), key);
         // The cluster may have sealed its key anew since an earlier attempt.
+        case Passphrase passphrase when Files.exists(dataDir.resolve(RootKeys.CHECK_FILE)) ->
+            PrivateFile.supersede(dataDir.resolve(RootKeys.SEALED_FILE), key);
+        case Passphrase passphrase -> write(dataDir.resolve(RootKeys.SEALED_FILE), key);
         case Outside outside -> PrivateFile.supersede(dataDir.resolve(RootKeys.WRAPPED_FILE), key);
         case KeyFile file -> {
           // The check file will show whether the key is right.

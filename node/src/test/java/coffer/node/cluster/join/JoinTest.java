@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.kms.rootkey.OutsideSeal;
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.rootkey.RootKeyException;
+import coffer.kms.rootkey.RootKeyMove;
 import coffer.kms.rootkey.RootKeySource;
 import coffer.kms.rootkey.RootKeys;
 import coffer.kms.rootkey.WrappingKey;
@@ -279,10 +280,18 @@ final class JoinTest {
   void passphraseOpensRootKeyOnEachNode() {
     var source = new RootKeySource.Passphrase("correct horse battery".toCharArray());
     assertSameKey(source, source);
-    var wrong = new RootKeySource.Passphrase("wrong".toCharArray());
+    var wrong = new RootKeySource.Passphrase("oak fig gull tram".toCharArray());
     var dir = folder.resolve("wrong");
     RootKeyShare.of(source, folder.resolve("first")).install(wrong, dir);
     assertThrows(RootKeyException.class, () -> RootKeys.open(wrong, dir));
+
+    // The join is repeated after the cluster has changed to that passphrase.
+    assertTrue(RootKeyMove.changePassphrase(source, wrong, folder.resolve("first")));
+    RootKeyShare.of(wrong, folder.resolve("first")).install(wrong, dir);
+    try (var made = RootKeys.open(wrong, folder.resolve("first"));
+        var same = RootKeys.open(wrong, dir)) {
+      assertEquals(made.fingerprint(), same.fingerprint());
+    }
   }
 
   /** The file is what releases expect that know only key files, and that ignore its content. */
