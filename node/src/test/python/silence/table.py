@@ -118,9 +118,9 @@ SINGLE = {
         AcknowledgeDrops AddDrive ApplyLayout CancelDecommission CancelIndexNodes CancelJob ConfirmClock CreateAccount CreateTarget
         DeleteBucketQuota DeleteTarget DescribeKeyRetirement DescribeTarget DescribeTargets DrainDrive EndMaintenance GetBucketQuota
         GetBucketReplicationStatus GetEndpoint GetPermissions ListDrives ListJobs ListMaintenance ListNodes ListQuarantine ListWorkers
-        PlanLayout PurgeTarget PutBucketQuota RecordRootKeyExport RemoveDrive ReplaceAccountRootKey ReplaceDrive ResumeAccount ResumeStore ResumeSweep
-        ResyncBucketReplication SetIndexNodes StartDecommission StartMaintenance SuspendAccount TestTarget UpdateAccountLimit
-        UpdateAccountQuota UpdateTarget""",
+        PlanLayout PurgeTarget PutBucketQuota RecordRootKeyExport RemoveDrive ReplaceAccountRootKey ReplaceDrive ResumeAccount
+        ResumeStore ResumeSweep ResyncBucketReplication SetIndexNodes StartDecommission StartMaintenance SuspendAccount TestTarget
+        UpdateAccountLimit UpdateAccountQuota UpdateTarget""",
     "coffer": """
         account.create account.limit account.new-key account.quota account.resume account.suspend audit.verify backup.list backup.prune
         backup.verify clock.confirm cluster.down completion.bash completion.zsh decommission.cancel drive.add drive.drain drive.list

@@ -45,7 +45,10 @@ final class StoredData {
             .mapToObj(number -> data.resolveSibling("drive" + number))
             .filter(Files::exists)
             .flatMap(drive -> Stream.of("--drive", drive.toString()));
-    return StartedServer.embeddedIn(data, clock, drives.toArray(String[]::new));
+    // A shared host folder would remember the runs of other tests with the same saved store.
+    var host = Stream.of("--host-folder", data.resolveSibling("host").toString());
+    return StartedServer.embeddedIn(
+        data, clock, Stream.concat(host, drives).toArray(String[]::new));
   }
 
   /** Compares all that a server has, as clients see it. */

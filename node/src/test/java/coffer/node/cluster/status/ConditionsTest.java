@@ -60,11 +60,11 @@ final class ConditionsTest {
 
   @Test
   void nodeBelowTheFeatureLevelIsAConditionOnlyOnceThatHasRisen() {
-    assertTrue(StatusPage.text(cluster.status()).contains("  feature level 5\n"));
-    cluster.levels = new Levels(4, Map.of("a", 5, "b", 4, "c", 5));
+    assertTrue(StatusPage.text(cluster.status()).contains("  feature level 6\n"));
+    cluster.levels = new Levels(5, Map.of("a", 6, "b", 5, "c", 6));
     assertEquals(List.of(), cluster.conditions());
-    assertTrue(StatusPage.text(cluster.status()).contains("level 4 of 5, held back by zb/b\n"));
-    cluster.levels = new Levels(5, cluster.levels.members());
+    assertTrue(StatusPage.text(cluster.status()).contains("level 5 of 6, held back by zb/b\n"));
+    cluster.levels = new Levels(6, cluster.levels.members());
     assertEquals(List.of("NODES_BELOW_LEVEL 1"), cluster.conditions());
   }
 

@@ -39,7 +39,7 @@ public final class ReportingNodes {
   List<String> voters;
   Margin margin = Margin.UNLIMITED;
   Safeguards safeguards = Safeguards.ofCluster(0);
-  Levels levels = new Levels(5, Map.of("a", 5, "b", 5, "c", 5));
+  Levels levels = new Levels(6, Map.of("a", 6, "b", 6, "c", 6));
 
   /** What a node reports. */
   public static final class Node {
