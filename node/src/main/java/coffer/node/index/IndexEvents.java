@@ -10,6 +10,7 @@ import coffer.node.index.outbox.StoreOutboxes;
 import coffer.node.index.row.ChosenGroupsCodec;
 import coffer.node.index.row.LayoutCodec;
 import coffer.node.index.row.RowKeys;
+import coffer.node.index.row.SealingCodec;
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.GroupDirectory;
 import java.util.List;
@@ -68,6 +69,18 @@ public final class IndexEvents {
   /** Registers a listener for changes of any outbox. */
   public void onOutboxes(Runnable listener) {
     rows.values().forEach(of -> onRows(of, RowKeys.OUTBOX, listener));
+  }
+
+  /** Registers a listener for old checksums that have yet to be sealed, as after a restore. */
+  public void onOpenChecksums(Runnable listener) {
+    for (var group : rows.values()) {
+      group.onApply(
+          changes -> {
+            if (SealingCodec.leavesWork(changes)) {
+              listener.run();
+            }
+          });
+    }
   }
 
   private static void onRows(IndexRows group, byte kind, Runnable listener) {

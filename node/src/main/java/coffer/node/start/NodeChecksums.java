@@ -25,6 +25,7 @@ record NodeChecksums(IndexNode index) implements ChecksumConversion.Host {
         new ChecksumSealing(index.index(), streams, new KeyStates(index.keyRing())::isGone);
     var conversion =
         new ChecksumConversion(new NodeChecksums(index), sealing, pacing.throttle(Work.JOB));
+    index.events().onOpenChecksums(conversion::notice);
     workers.add("sealing of old checksums", conversion::review).wake();
     return () -> index.level().reached(FeatureLevel.SECRECY) && conversion.isPending();
   }

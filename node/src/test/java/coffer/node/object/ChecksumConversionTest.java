@@ -13,8 +13,10 @@ import coffer.node.index.OpenChecksums;
 import coffer.node.index.call.IndexCall;
 import coffer.node.index.decision.CallDecisions;
 import coffer.node.index.record.SealedChecksums;
+import coffer.node.index.record.SealingProgress;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.node.index.row.SealingCodec;
 import coffer.node.object.ChecksumStore.Way;
 import coffer.node.object.sealing.ChecksumConversion;
 import coffer.node.runtime.pace.Throttle;
@@ -103,15 +105,27 @@ final class ChecksumConversionTest implements ChecksumConversion.Host {
     erased = Long.MAX_VALUE;
     conversion.review();
     assertFalse(isPendingAfterReview());
-    store.rows.apply(
+    var restore =
         CallDecisions.decide(
-            store.rows, new IndexCall.Restore(backup.encode()), Instant.EPOCH, Optional::empty));
+            store.rows, new IndexCall.Restore(backup.encode()), Instant.EPOCH, Optional::empty);
+    store.rows.apply(restore);
+    assertTrue(SealingCodec.leavesWork(restore.changes()));
+    conversion.notice();
+    assertTrue(conversion.isPending(), "before the next review");
     assertNotEquals(List.of(), store.digestsInRows());
     assertTrue(isPendingAfterReview());
     assertFalse(isPendingAfterReview());
     assertEquals(List.of(), store.digestsInRows());
     assertEquals(2, requested);
     assertEquals(store.answers, store.read());
+  }
+
+  @Test
+  void markOfFinishedGroupLeavesNoWork() {
+    var changes = new RowChanges();
+    assertFalse(SealingCodec.leavesWork(changes));
+    changes.put(SealingCodec.key(), SealingCodec.encode(SealingProgress.START.done()));
+    assertFalse(SealingCodec.leavesWork(changes));
   }
 
   private boolean isPendingAfterReview() throws InterruptedException {

@@ -1,6 +1,7 @@
 package coffer.node.index.row;
 
 import coffer.node.index.record.SealingProgress;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /** The row of a group's {@link SealingProgress}, with its fields in order. */
@@ -28,6 +29,15 @@ public final class SealingCodec {
 
   public static SealingProgress of(IndexView view) {
     return view.get(key()).map(SealingCodec::decode).orElse(SealingProgress.START);
+  }
+
+  /** Whether the changes store a progress that leaves work to do. */
+  public static boolean leavesWork(RowChanges changes) {
+    return changes
+        .rows()
+        .getOrDefault(key(), Optional.empty())
+        .filter(row -> decode(row).stage() != SealingProgress.Stage.DONE)
+        .isPresent();
   }
 
   private static SealingProgress decode(byte[] row) {

@@ -8,6 +8,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -26,6 +28,8 @@ public final class ChecksumConversion {
   /** From so many log entries on, a group is marked as done before it gets too large to search. */
   private static final long YOUNG_ENTRIES_MAX = 1000;
 
+  private static final long UNSETTLED = -1;
+
   private final Host host;
   private final ChecksumSealing sealing;
   private final Throttle throttle;
@@ -33,7 +37,10 @@ public final class ChecksumConversion {
   /** By group, what the search of a group without a row has shown. */
   private final Map<String, Glance> glances = new HashMap<>();
 
-  private volatile boolean pending = true;
+  private final AtomicLong notices = new AtomicLong();
+
+  /** The number of notices before the last look at the rows, if that has found nothing to do. */
+  private volatile long settledAfter = UNSETTLED;
 
   /** What the conversion needs of its node. Methods may block. */
   public interface Host {
@@ -65,7 +72,12 @@ public final class ChecksumConversion {
 
   /** Whether a replica of this node may still have open checksums in its files. Never blocks. */
   public boolean isPending() {
-    return pending;
+    return settledAfter != notices.get();
+  }
+
+  /** Takes notice of rows that may have open checksums, before the next review. Never blocks. */
+  public void notice() {
+    notices.incrementAndGet();
   }
 
   /** Does what is due, and returns the pause before the next call. Blocks; for one thread. */
@@ -73,17 +85,22 @@ public final class ChecksumConversion {
     var replicas = host.replicas();
     if (!host.levelReached()) {
       // Without this, a new cluster would show a conversion at the moment its level rises.
-      pending = replicas.stream().anyMatch(rows -> rows.bucketAfter("").isPresent());
+      look(replicas, rows -> rows.bucketAfter("").isEmpty());
       return BUSY_INTERVAL;
     }
-    pending = !replicas.stream().allMatch(this::isSettled);
+    look(replicas, this::isSettled);
     for (var rows : replicas) {
       if (host.mayConvert(rows.group())) {
         advance(rows);
       }
     }
-    pending = !replicas.stream().allMatch(this::isSettled);
-    return pending ? BUSY_INTERVAL : INTERVAL;
+    look(replicas, this::isSettled);
+    return isPending() ? BUSY_INTERVAL : INTERVAL;
+  }
+
+  private void look(List<OpenChecksums> replicas, Predicate<OpenChecksums> settled) {
+    long before = notices.get();
+    settledAfter = replicas.stream().allMatch(settled) ? before : UNSETTLED;
   }
 
   private boolean isSettled(OpenChecksums rows) {
