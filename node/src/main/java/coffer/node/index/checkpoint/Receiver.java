@@ -1,15 +1,19 @@
 package coffer.node.index.checkpoint;
 
+import coffer.kms.stage.Reason;
 import coffer.node.index.checkpoint.Installation.Step;
 import coffer.node.index.database.IndexRows;
 import coffer.node.index.log.CatchUp;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -38,6 +42,9 @@ final class Receiver {
   private final Installer installer;
   private final AtomicInteger working = new AtomicInteger();
   private volatile Instant worked;
+
+  /** The nodes that have said since the last attempt that they keep nothing for this replica. */
+  private final Set<String> released = ConcurrentHashMap.newKeySet();
 
   /** Where damaged rows last stopped taking entries; 0 if none did. */
   private volatile long frozenAt;
@@ -181,6 +188,7 @@ final class Receiver {
       throw new IOException("no other node sends its rows: " + failures);
     } finally {
       worked = clock.instant();
+      released.clear();
       working.decrementAndGet();
     }
   }
@@ -222,16 +230,42 @@ final class Receiver {
    * caught up with the log. Call every few seconds.
    */
   void renew() throws IOException {
+    boolean idle = working.get() == 0 && !replica.rows().health().damaged();
     if (incoming.source().isEmpty()) {
+      if (idle) {
+        releaseAll();
+      }
       return;
     }
-    boolean idle = working.get() == 0 && !replica.rows().health().damaged();
     boolean forgotten = idle && clock.instant().isAfter(worked.plus(Sender.LEASE));
     var source = begun(sources.apply(Optional.empty()));
     long committed = idle ? replica.committed().get().index() : 0;
     if (forgotten || (source.isPresent() && source.get().renew(committed))) {
       installer.clear();
       progress.end();
+    }
+  }
+
+  /**
+   * A node that was asked for files keeps its log even if it sent none, and its erasures wait for
+   * that. Whom this replica asked before its start is not recorded, so it tells them all.
+   */
+  private void releaseAll() throws InterruptedIOException {
+    for (var source : sources.apply(Optional.empty())) {
+      if (released.contains(source.node()) || !source.calls().reachable(source.member())) {
+        continue;
+      }
+      try {
+        if (source.renew(replica.committed().get().index())) {
+          released.add(source.node());
+        }
+      } catch (Source.SendsNoFiles earlierRelease) {
+        released.add(source.node());
+      } catch (IOException failed) {
+        Source.requireRunning();
+        LOG.debug(
+            "{}: cannot reach node {}: {}", replica.group(), source.node(), Reason.of(failed));
+      }
     }
   }
 }

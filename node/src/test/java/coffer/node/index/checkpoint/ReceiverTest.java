@@ -354,6 +354,24 @@ final class ReceiverTest {
   }
 
   @Test
+  void logIsReleasedByReplicaThatGotItsRowsInAnotherWay() throws IOException {
+    source.keys = new RowKeyring(source.keys.bindings(), () -> false);
+    source.restart();
+    assertFalse(behind.catchUp());
+    source.write(3);
+    behind.receiver.renew();
+    assertTrue(source.log.kept() > 0);
+
+    behind.write(ENTRIES + 2);
+    behind.restart();
+    behind.receiver.renew();
+    assertEquals(0, source.log.kept());
+    long sent = source.sent;
+    behind.receiver.renew();
+    assertEquals(sent, source.sent, "the source is told once");
+  }
+
+  @Test
   void earlierReleaseIsAskedForStreamUnlessAnotherNodeSendsFiles() throws IOException {
     source.earlierRelease = true;
     assertFalse(behind.catchUp());
