@@ -165,6 +165,34 @@ final class ContainerVolumes {
     }
   }
 
+  /** Does as {@link #boundAt} where the mount table can be read. */
+  static Optional<Path> bindPointOf(Path folder) {
+    try {
+      return new ContainerVolumes(table()).boundAt(folder);
+    } catch (StartException noTable) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Returns the nearest point at or above a folder at which another folder of the same file system
+   * is mounted. A folder that is bound to itself, as systemd does for a service, hides nothing and
+   * does not count. The path is absolute, and without links.
+   */
+  Optional<Path> boundAt(Path folder) {
+    var mount = mountOf(folder);
+    var parent = mount.point().getParent();
+    if (parent == null) {
+      return Optional.empty();
+    }
+    var outer = mountOf(parent);
+    if (!outer.device().equals(mount.device())) {
+      return Optional.empty();
+    }
+    var hidden = outer.root().resolve(outer.point().relativize(mount.point()));
+    return hidden.equals(mount.root()) ? boundAt(parent) : Optional.of(mount.point());
+  }
+
   /** Of several mounts at one point, the last hides the others. */
   private Mount mountOf(Path folder) {
     return mounts.reversed().stream()

@@ -22,8 +22,12 @@ record Mount(Path point, String kind) {
       point = point.resolveSibling("");
     }
     var device = Files.getAttribute(point, "unix:dev");
+    // Both sides of such a mount have the same device.
+    var top = ContainerVolumes.bindPointOf(point).orElse(Path.of("/"));
     for (var above = point.getParent();
-        above != null && device.equals(Files.getAttribute(above, "unix:dev"));
+        above != null
+            && above.startsWith(top)
+            && device.equals(Files.getAttribute(above, "unix:dev"));
         above = above.getParent()) {
       point = above;
     }

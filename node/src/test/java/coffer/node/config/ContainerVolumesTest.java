@@ -1,11 +1,14 @@
 package coffer.node.config;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +28,24 @@ final class ContainerVolumesTest {
   private static void check(String host, String... table) {
     new ContainerVolumes(List.of(table))
         .requireLasting(Path.of(host), List.of(Path.of("/data/node")), "the root key");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // the device, root and point of two mounts, and the point that counts for /mnt/disk/data
+    "8:1 /@/srv/a /mnt/disk, 8:2 / /boot, /mnt/disk",
+    "8:1 /@/srv/a /mnt/disk/data, 8:2 / /boot, /mnt/disk/data",
+    "8:1 /@/srv/a /mnt/disk, 8:1 /@/srv/a/data /mnt/disk/data, /mnt/disk",
+    "8:1 /@/srv/a /mnt/disk, 8:1 /@/srv/a /mnt/disk, /mnt/disk",
+    "8:1 /@/mnt /mnt, 8:1 /@/mnt/disk/data /mnt/disk/data,",
+    "8:2 / /mnt/disk, 8:2 /data /mnt/disk/data,",
+    "8:1 /@/srv/a /mnt/disk2, 8:2 / /boot,"
+  })
+  void bindMountCountsUnlessItShowsTheFolderThatItHides(String first, String second, Path point) {
+    var table =
+        Stream.of("8:1 /@ /", first, second).map("3 1 %s rw - btrfs source rw"::formatted).toList();
+    assertEquals(
+        Optional.ofNullable(point), new ContainerVolumes(table).boundAt(Path.of("/mnt/disk/data")));
   }
 
   @ParameterizedTest
