@@ -6,6 +6,8 @@ import coffer.node.backup.place.FolderPlace;
 import coffer.node.backup.place.S3Place;
 import coffer.node.config.StartException;
 import coffer.node.config.UserPath;
+import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The places of backups that a command names. */
@@ -23,5 +25,10 @@ final class Places {
       throw new StartException(option + " " + named + ": only s3:// is supported");
     }
     return new SecondCopies(new FolderPlace(UserPath.of(named).toAbsolutePath()));
+  }
+
+  /** The folder of a place that {@link #of} has accepted; empty for a bucket. */
+  static Optional<Path> folderOf(@Nullable String named) {
+    return Optional.ofNullable(named).filter(name -> !name.contains("://")).map(UserPath::of);
   }
 }

@@ -1,6 +1,7 @@
 package coffer.node.config;
 
 import coffer.kms.durable.DurableFile;
+import coffer.kms.durable.FolderOwner;
 import coffer.kms.stage.Reason;
 import coffer.store.checksum.Hashes;
 import java.io.IOException;
@@ -21,7 +22,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The store that was last served at the path of a data folder. The host folder has a {@link
  * ClusterIdFile} for each such path, and beside it the folder's {@link Mount}. That tells a disk
- * which is not mounted from a folder which somebody has deleted to begin anew. Methods block.
+ * which is not mounted from a folder which somebody has deleted to begin anew. For the path of a
+ * folder with backups it has only the mount. Methods block.
  */
 @NullMarked
 public final class RememberedStore {
@@ -52,12 +54,22 @@ public final class RememberedStore {
   }
 
   RememberedStore(NodeConfiguration configuration, Optional<ClusterIdFile> named, Probe probe) {
+    this(configuration, configuration.settings().data(), named, probe);
+  }
+
+  /** For a folder with backups, in place of the data folder. */
+  public static RememberedStore ofBackups(NodeConfiguration configuration, Path place) {
+    return new RememberedStore(configuration, place, Optional.empty(), Mount::of);
+  }
+
+  RememberedStore(
+      NodeConfiguration configuration, Path folder, Optional<ClusterIdFile> named, Probe probe) {
     given = configuration;
     this.named = named;
     decisive = named;
     expected = configuration.settings();
     this.probe = probe;
-    data = configuration.settings().data().toAbsolutePath().normalize();
+    data = folder.toAbsolutePath().normalize();
     var hash = Hashes.sha256().digest(data.toString().getBytes(StandardCharsets.UTF_8));
     var name = HexFormat.of().formatHex(hash, 0, 16);
     idFile =
@@ -121,6 +133,41 @@ public final class RememberedStore {
     }
   }
 
+  /**
+   * For a backup, which may fill a new disk, but not the mount point of a missing one.
+   *
+   * @throws StartException with the way out
+   */
+  public void requireBackupsMounted() {
+    if (idFile.isPresent() && isUnmounted()) {
+      throw new StartException(
+          ("the backups in %s were on a disk that was mounted at %s, and none is mounted there now."
+                  + " Mount it or a new one, and try again; nothing was written. To go on without"
+                  + " a disk there, delete %s")
+              .formatted(data, recorded().orElseThrow().point(), mountFile()));
+    }
+  }
+
+  /** Records the mount of a folder with backups, if the host folder can be written. */
+  public void rememberBackups() {
+    if (idFile.isEmpty()) {
+      return;
+    }
+    try {
+      keepMount();
+      var folder = mountFile().resolveSibling("");
+      for (var made : List.of(folder.resolveSibling(""), folder, mountFile())) {
+        FolderOwner.giveToOwnerOf(given.hostFolder().path(), made);
+      }
+    } catch (IOException failed) {
+      LOG.debug("cannot write {}: {}", mountFile(), Reason.of(failed));
+    }
+  }
+
+  private Path mountFile() {
+    return idFile.orElseThrow().resolveSibling("mount");
+  }
+
   private boolean isUnmounted() {
     return recorded().filter(now()::isBeneath).isPresent();
   }
@@ -143,7 +190,7 @@ public final class RememberedStore {
 
   private Optional<Mount> recorded() {
     try {
-      var lines = Files.readAllLines(idFile.orElseThrow().resolveSibling("mount"));
+      var lines = Files.readAllLines(mountFile());
       return lines.size() < 2
           ? Optional.empty()
           : Optional.of(new Mount(Path.of(lines.get(1)), lines.getFirst()));
@@ -160,11 +207,7 @@ public final class RememberedStore {
     var file = idFile.get();
     try {
       var id = DataFolder.clusterIdOf(data) + "\n";
-      var mount = probe.of(data);
-      DurableFile.createFolders(file.resolveSibling(""));
-      keep(
-          file.resolveSibling("mount"),
-          String.join("\n", List.of(mount.kind(), mount.point().toString(), data + "\n")));
+      keepMount();
       keep(file, id);
     } catch (IOException | StartException failed) {
       LOG.error(
@@ -174,6 +217,14 @@ public final class RememberedStore {
           Reason.of(failed),
           data);
     }
+  }
+
+  private void keepMount() throws IOException {
+    var mount = probe.of(data);
+    DurableFile.createFolders(mountFile().resolveSibling(""));
+    keep(
+        mountFile(),
+        String.join("\n", List.of(mount.kind(), mount.point().toString(), data + "\n")));
   }
 
   private static void keep(Path file, String text) throws IOException {
