@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.cluster.status.BlobCounts;
+import coffer.node.config.ExposedSecrets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -24,7 +25,9 @@ final class BackupIT {
     var data = StoredData.unpack(folder);
     var place = folder.resolve("backups").toString();
     var key = Files.copy(data.resolve("root-key"), folder.resolve("kept-key")).toString();
+    ExposedSecrets exposed;
     try (var server = StartedServer.embeddedIn(data)) {
+      exposed = ExposedSecrets.in(data);
       assertFalse(AuditSearch.page(server.endpoint(), "Any").contains("AuditRecordsMissing"));
       assertDone(Coffer.run("backup", "--to", place, "--data", data.toString()));
       server.s3().createBucket(bucket -> bucket.bucket("later"));
@@ -57,6 +60,9 @@ final class BackupIT {
       assertTrue(audited.contains("\"EventName\":\"LookupEvents\""), audited);
       assertTrue(audited.contains("AuditRecordsMissing"), "those after the backup");
       StoredData.assertHeldBy(server);
+      assertEquals(exposed, ExposedSecrets.in(restored));
+      var status = Coffer.run("status", "--json", "--data", restored.toString());
+      assertTrue(status.contains("SECRETS_EXPOSED"), status);
       var resumed = Coffer.run("resume", "--data", restored.toString());
       assertTrue(resumed.contains("lifecycle rules resume"), resumed);
       assertFitsABucket(server);

@@ -5,9 +5,11 @@ import coffer.kms.rootkey.RootKey;
 import coffer.kms.rootkey.RootKeyCheck;
 import coffer.kms.rootkey.RootKeys;
 import coffer.kms.rootkey.VitalFile;
+import coffer.node.config.ExposedSecrets;
 import coffer.node.config.RootCredentials;
 import coffer.node.config.WrappedCredentials;
 import coffer.node.index.IndexBackup;
+import coffer.node.runtime.mark.CheckedText;
 import coffer.store.identity.ConfiguredIdentities.Credentials;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -82,7 +84,7 @@ public final class NodeSecrets {
   }
 
   /**
-   * The encrypted files of a data folder, by name.
+   * The encrypted files of a data folder, and its record of {@link ExposedSecrets}, by name.
    *
    * @param credentials those that Coffer made; empty if the operator gives them
    */
@@ -99,6 +101,12 @@ public final class NodeSecrets {
     }
     if (!rootKey.earlier().isEmpty()) {
       sealed.put(RootKeys.CHECK_FILE, RootKeyCheck.rotated(rootKey));
+    }
+    var exposed = data.resolve(ExposedSecrets.FILE);
+    if (VitalFile.exists(exposed)) {
+      Optional.of(VitalFile.read(exposed, CheckedText::isIntact))
+          .filter(CheckedText::isIntact)
+          .ifPresent(record -> sealed.put(ExposedSecrets.FILE, record));
     }
     credentials
         .map(atStart -> RootCredentials.saved(data).orElse(atStart))

@@ -11,6 +11,7 @@ import coffer.node.backup.restore.Restore;
 import coffer.node.backup.service.KeyExports;
 import coffer.node.backup.service.NodeSecrets;
 import coffer.node.config.DataFolder;
+import coffer.node.config.ExposedSecrets;
 import coffer.node.config.HostFolder;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeSettings;
@@ -293,6 +294,7 @@ public final class FolderRestore {
     }
     writeSealed(RootKeys.CHECK_FILE);
     try (var folder = DataFolder.open(data, zone, Optional.of(manifest.cluster()))) {
+      writeSealed(ExposedSecrets.FILE);
       var secrets = new HostSecrets(host, configured, folder);
       if (source instanceof RootKeySource.GeneratedFile) {
         secrets.takeKey(key.key());
