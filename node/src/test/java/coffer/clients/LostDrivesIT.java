@@ -62,7 +62,7 @@ final class LostDrivesIT {
         store.start(0);
       } else {
         store.start(store.allNodes().subList(1, shape.nodes));
-        store.start(0, "--token=" + store.server().joinToken());
+        store.start(0, store.tokenOption(1));
       }
       content.assertHeldBy(store.server());
       content.assertRootIs(store.credentials());

@@ -1,5 +1,6 @@
 package coffer.clients;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.cluster.status.ClusterStatus;
@@ -16,6 +17,7 @@ import java.util.Properties;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 
 /**
@@ -71,8 +73,8 @@ final class ShapedStore implements AutoCloseable {
     if (shape.nodes == 1 || shape.isUpgraded()) {
       start(allNodes());
     } else {
-      var founder = start(0);
-      var token = "--token=" + founder.joinToken();
+      start(0);
+      var token = tokenOption(0);
       JoinedNodes.together(allNodes().subList(1, shape.nodes), node -> start(node, token));
     }
     awaitHealth();
@@ -86,14 +88,15 @@ final class ShapedStore implements AutoCloseable {
     JoinedNodes.together(nodes, this::start);
   }
 
+  /** With a token as a further option, the node asks another one to join. */
   StartedServer start(int node, String... more) throws Exception {
     var options = new ArrayList<>(List.of(more));
     var own = drives.subList(node * shape.drivesOfNode, (node + 1) * shape.drivesOfNode);
     own.stream().skip(1).forEach(drive -> options.add("--drive=" + drive));
     if (shape.nodes > 1) {
       options.addAll(List.of("--cluster-host=127.0.0.1", "--cluster-port=" + ports.get(node)));
-      if (shape.isUpgraded() || (node > 0 && !DataFolder.exists(data(node)))) {
-        options.add("--cluster-id=" + DataFolder.clusterIdOf(data(shape.isUpgraded() ? node : 0)));
+      if (shape.isUpgraded() || more.length > 0) {
+        options.add("--cluster-id=" + DataFolder.clusterIdOf(data(0)));
         options.add("--join=127.0.0.1:" + ports.get(node == 0 ? 1 : 0));
       }
     }
@@ -151,11 +154,20 @@ final class ShapedStore implements AutoCloseable {
     assertTrue(said.endsWith("exit 0"), said);
   }
 
-  /** Only a process can be given the passphrase. */
   void exportKey(Path file) throws Exception {
-    var said =
-        Coffer.launch(variables(0), "root-key", "export", file.toString(), "--data=" + data(0));
-    assertTrue(said.endsWith("exit 0"), said);
+    launch(0, "root-key", "export", file.toString());
+  }
+
+  String tokenOption(int node) throws Exception {
+    return "--token=" + launch(node, "token");
+  }
+
+  /** Only a process can be given the passphrase. Returns the last line that the command prints. */
+  private String launch(int node, String... words) throws Exception {
+    var all = Stream.concat(Stream.of(words), Stream.of("--data=" + data(node)));
+    var said = Coffer.launch(variables(node), all.toArray(String[]::new)).lines().toList();
+    assertEquals("exit 0", said.getLast(), said::toString);
+    return said.get(said.size() - 2);
   }
 
   /** Stops all nodes, and leaves the drives as they are. */

@@ -62,7 +62,7 @@ final class StolenDrivesIT {
     Files.write(
         stolen.getFirst().resolve("key"),
         ByteBuffer.allocate(33).put((byte) 1).put(rootKey()).array());
-    assertTrue(Thief.decrypts(stolen.subList(0, 1)));
+    assertTrue(Thief.decrypts(shape.nodes > 1 ? stolen : stolen.subList(0, 1)));
   }
 
   /**
