@@ -1,5 +1,7 @@
 package coffer.node.index.database;
 
+import coffer.kms.stage.Reason;
+import coffer.node.runtime.Folders;
 import coffer.node.runtime.machine.Machine;
 import coffer.node.runtime.rocksdb.BlobCollector;
 import coffer.node.runtime.rocksdb.BlobFile;
@@ -9,8 +11,11 @@ import coffer.node.runtime.rocksdb.RowOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Cache;
@@ -22,12 +27,17 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * An open RocksDB with the native objects that it needs. Using it after {@link #close} would crash
  * the JVM.
  */
 final class RowDatabase implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(RowDatabase.class);
+  private static final Pattern BLOB_NAME = Pattern.compile("(\\d{1,18})\\.blob");
+
   final RocksDB rocks;
   private final Path directory;
   private final RowOptions options;
@@ -76,6 +86,10 @@ final class RowDatabase implements AutoCloseable {
     }
     try {
       database.requireFiles();
+      database.deleteAbandonedBlobFiles();
+    } catch (IOException failed) {
+      // The rows can be served without it, and an erasure tries again.
+      LOG.warn("cannot delete an unfinished file in {}: {}", directory, Reason.of(failed));
     } catch (RocksDBException damaged) {
       database.close();
       throw damaged;
@@ -152,6 +166,30 @@ final class RowDatabase implements AutoCloseable {
         .toList();
   }
 
+  /**
+   * Deletes the blob files that compactions have left unfinished when they failed or were stopped.
+   * RocksDB keeps every blob file without a footer for good, with the old values in it.
+   */
+  void deleteAbandonedBlobFiles() throws IOException, RocksDBException {
+    var files = Folders.list(directory);
+    // In this order, a file that was being written is either still pending, or finished.
+    long firstPending = rocks.getLongProperty("rocksdb.min-obsolete-sst-number-to-keep");
+    var live = Set.copyOf(liveFiles());
+    for (var file : files) {
+      var name = BLOB_NAME.matcher(file.getFileName().toString());
+      try {
+        if (name.matches()
+            && Long.compareUnsigned(Long.parseLong(name.group(1)), firstPending) < 0
+            && !live.contains(file)
+            && !BlobFile.hasFooter(file)) {
+          Files.delete(file);
+        }
+      } catch (NoSuchFileException replaced) {
+        // RocksDB has deleted it meanwhile.
+      }
+    }
+  }
+
   /** Reads all tables and blob files, and compares them with their checksums. */
   void verify() throws RocksDBException {
     rocks.pauseBackgroundWork();
@@ -172,6 +210,7 @@ final class RowDatabase implements AutoCloseable {
   void eraseEarlierValues(byte kind) throws IOException, RocksDBException {
     rocks.pauseBackgroundWork();
     try {
+      deleteAbandonedBlobFiles();
       for (var file : liveFiles()) {
         if (BlobFile.is(file)) {
           BlobFile.erase(file, kind, rocks::get);

@@ -179,9 +179,10 @@ public final class TableErasure {
    * flush or compaction, which an idle index never has. Allowing deletions again makes it look for
    * such files.
    */
-  private boolean deleteObsoleteFiles() throws RocksDBException {
+  private boolean deleteObsoleteFiles() throws IOException, RocksDBException {
     database.rocks.disableFileDeletions();
     database.rocks.enableFileDeletions();
+    database.deleteAbandonedBlobFiles();
     return true;
   }
 

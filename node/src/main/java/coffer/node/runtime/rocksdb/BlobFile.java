@@ -73,10 +73,22 @@ public final class BlobFile {
         left -= RECORD_HEAD_BYTES + bytes;
       }
       var footer = read(in, FOOTER_BYTES);
-      return footer.getInt(0) == MAGIC && footer.getLong(4) == records && checks(footer, 28);
+      return isFooter(footer) && footer.getLong(4) == records;
     } catch (EOFException cut) {
       return false;
     }
+  }
+
+  /** Whether the writer of a file has come to its end. An unreadable footer counts as none. */
+  public static boolean hasFooter(Path file) throws IOException {
+    var damaged = new DamagedFile(file);
+    long at = damaged.size() - FOOTER_BYTES;
+    return at >= HEADER_BYTES
+        && isFooter(ByteBuffer.wrap(damaged.read(at, FOOTER_BYTES)).order(ByteOrder.LITTLE_ENDIAN));
+  }
+
+  private static boolean isFooter(ByteBuffer bytes) {
+    return bytes.getInt(0) == MAGIC && checks(bytes, 28);
   }
 
   /** Reads the value at an offset, unless its record is missing or damaged. */

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -154,6 +155,7 @@ final class RowDatabaseTest {
     database.rocks.put(new byte[] {7, 1}, value(1, LONG));
     database.rocks.compactRange();
     assertTrue(blobFilesHave("secret"));
+    abandonedBlobFile();
 
     database.eraseEarlierValues((byte) 7);
 
@@ -162,6 +164,54 @@ final class RowDatabaseTest {
     assertArrayEquals(value(1, LONG), database.rocks.get(new byte[] {7, 1}));
     assertArrayEquals(value(2, LONG), database.rocks.get(new byte[] {7, 2}));
     assertArrayEquals(value(3, LONG), database.rocks.get(key(3)));
+  }
+
+  /** What a compaction leaves when it is cancelled or the node dies: a file without its footer. */
+  private Path abandonedBlobFile() throws IOException {
+    var whole = Files.readAllBytes(blobFiles().getFirst());
+    return Files.write(folder.resolve("000001.blob"), Arrays.copyOf(whole, whole.length - 40));
+  }
+
+  @Test
+  void openingDeletesTheBlobFileOfAnInterruptedCompaction() throws Exception {
+    store(0, 4, LONG);
+    var abandoned = abandonedBlobFile();
+    database.close();
+    assertTrue(Files.exists(abandoned));
+
+    database = RowDatabase.open(folder, cache.blocks);
+
+    assertFalse(Files.exists(abandoned));
+    assertArrayEquals(value(3, LONG), database.rocks.get(key(3)));
+  }
+
+  @Test
+  void liveBlobFileWithoutItsFooterStaysForTheSalvage() throws Exception {
+    store(0, 4, LONG);
+    var live = blobFiles().getFirst();
+    Files.write(live, Files.readAllBytes(abandonedBlobFile()));
+
+    database.deleteAbandonedBlobFiles();
+
+    assertEquals(List.of(live), blobFiles());
+  }
+
+  @Test
+  void blobFileThatACompactionIsWritingIsNotAbandoned() throws Exception {
+    try (var compactions = Executors.newSingleThreadExecutor()) {
+      var stored =
+          compactions.submit(
+              () -> {
+                store(0, 4000, LONG);
+                return true;
+              });
+      while (!stored.isDone()) {
+        database.deleteAbandonedBlobFiles();
+      }
+      assertTrue(stored.get());
+    }
+    database.verify();
+    assertArrayEquals(value(3999, LONG), database.rocks.get(key(3999)));
   }
 
   private boolean blobFilesHave(String text) throws IOException {

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Values of 100 bytes stay in tables, and those of 2,000 move to blob files. */
 @Timeout(60)
@@ -111,6 +112,23 @@ final class TableErasureTest {
 
   private static byte[] read(IndexRows from, String id) {
     return from.read(view -> view.get(RowKeys.keyRing(id))).orElseThrow();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void blobFileOfACancelledCompactionIsDeletedToo(boolean all) throws Exception {
+    apply(new RowChanges().put(RowKeys.keyRing("a"), value("KEPT", 2000)));
+    rows.persist();
+    Files.write(rows.directory().resolve("000001.blob"), value("DELETED", 2000));
+
+    if (all) {
+      erasure().eraseAll();
+    } else {
+      erasure().erase(RowKeys.KEY_RING);
+    }
+
+    assertEquals(List.of(), endingsOfFilesWith("DELETED"));
+    assertArrayEquals(value("KEPT", 2000), read(rows, "a"));
   }
 
   @Test
