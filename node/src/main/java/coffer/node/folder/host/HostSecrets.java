@@ -39,6 +39,7 @@ public final class HostSecrets {
   private final DataFolder folder;
   private final HostPlace place;
   private final HostKey key;
+  private final HostCredentials credentialFiles;
   private final boolean isOverlay;
   private volatile ExposedSecrets exposed = ExposedSecrets.NONE;
   private Optional<Credentials> credentials = Optional.empty();
@@ -66,6 +67,7 @@ public final class HostSecrets {
     this.isOverlay = isOverlay;
     place = new HostPlace(host, configured, folder);
     key = new HostKey(place, configured, folder);
+    credentialFiles = new HostCredentials(place, folder);
   }
 
   private boolean isGenerated() {
@@ -149,7 +151,7 @@ public final class HostSecrets {
    */
   public void requireUsable() {
     boolean needed = isGenerated() || configured.rootCredentials().isEmpty();
-    if (!isOverlay && (needed || Files.exists(credentialsLink()))) {
+    if (!isOverlay && (needed || Files.exists(credentialFiles.link()))) {
       place.claim();
     }
   }
@@ -158,7 +160,7 @@ public final class HostSecrets {
   public synchronized void moveOffDrive(RootKey rootKey) {
     attempt(
         () -> {
-          credentials = saved(rootKey);
+          credentials = credentialFiles.saved(rootKey);
           recordExposure(rootKey);
           if (isOverlay) {
             showWhileReading();
@@ -172,7 +174,7 @@ public final class HostSecrets {
             Files.deleteIfExists(key.link());
           }
           if (credentials.isPresent()) {
-            store(credentials.get(), rootKey);
+            credentialFiles.store(credentials.get(), rootKey);
           }
         });
   }
@@ -183,7 +185,7 @@ public final class HostSecrets {
     if (keyWasStored || key.isStoredIn(folder.path())) {
       expose(rootKey.fingerprint(), exposed.accessKeyId());
     }
-    if (credentials.isPresent() && SecretLinks.isStored(credentialsLink())) {
+    if (credentials.isPresent() && SecretLinks.isStored(credentialFiles.link())) {
       expose(exposed.rootKey(), credentials.get().accessKeyId());
     }
   }
@@ -236,35 +238,8 @@ public final class HostSecrets {
     var file = other.resolve(SecretLinks.CREDENTIALS);
     if (SecretLinks.isStored(file) && credentials.isPresent()) {
       WrappedCredentials.write(other, credentials.get(), rootKey);
-      SecretLinks.set(file, credentialsFile());
+      SecretLinks.set(file, credentialFiles.file());
     }
-  }
-
-  private Path credentialsLink() {
-    return RootCredentials.file(folder.path());
-  }
-
-  private Path credentialsFile() {
-    return RootCredentials.file(place.path());
-  }
-
-  /** The wrapped file counts, since only it is authentic. The others stand in for it. */
-  private Optional<Credentials> saved(RootKey rootKey) throws IOException {
-    try {
-      return WrappedCredentials.read(folder.path(), rootKey).or(this::inTheClear);
-    } catch (CheckedProperties.DamagedException damaged) {
-      LOG.warn("{}", Reason.of(damaged));
-      return Optional.of(inTheClear().orElseThrow(() -> damaged));
-    }
-  }
-
-  private Optional<Credentials> inTheClear() {
-    return RootCredentials.saved(folder.path())
-        .or(
-            () ->
-                place.of(folder.nodeId()).stream()
-                    .flatMap(at -> RootCredentials.saved(at).stream())
-                    .findFirst());
   }
 
   /**
@@ -279,7 +254,7 @@ public final class HostSecrets {
     if (fresh) {
       save(RootCredentials.generate(), rootKey);
     }
-    return credentials.map(known -> new RootCredentials(known, credentialsLink(), fresh));
+    return credentials.map(known -> new RootCredentials(known, credentialFiles.link(), fresh));
   }
 
   /** The generated credentials as they were last saved. */
@@ -290,36 +265,16 @@ public final class HostSecrets {
   /** Replaces the generated credentials, on the drive and then in the host folder. */
   public synchronized void save(Credentials next, RootKey rootKey) {
     if (!erased) {
-      attempt(() -> store(next, rootKey));
+      attempt(() -> credentialFiles.store(next, rootKey));
       credentials = Optional.of(next);
     }
-  }
-
-  private void store(Credentials next, RootKey rootKey) throws IOException {
-    if (!isWrapped(next, rootKey)) {
-      WrappedCredentials.write(folder.path(), next, rootKey);
-    }
-    show(next);
-  }
-
-  private boolean isWrapped(Credentials expected, RootKey rootKey) throws IOException {
-    try {
-      return WrappedCredentials.read(folder.path(), rootKey).equals(Optional.of(expected));
-    } catch (CheckedProperties.DamagedException damaged) {
-      return false;
-    }
-  }
-
-  private void show(Credentials shown) throws IOException {
-    RootCredentials.keep(shown, place.claim());
-    SecretLinks.set(credentialsLink(), credentialsFile());
   }
 
   /** The host folder may be as full as the drive, and reads must go on. */
   private void showWhileReading() {
     try {
       if (credentials.isPresent()) {
-        show(credentials.get());
+        credentialFiles.show(credentials.get());
       }
     } catch (IOException | StartException failed) {
       LOG.warn("cannot write the root credentials to the host folder: {}", Reason.of(failed));
@@ -338,7 +293,7 @@ public final class HostSecrets {
         LOG.warn("{} was missing, and is written again", key.file().path());
       }
       if (!erased && !isOverlay && credentials.isPresent()) {
-        if (!VitalFile.exists(credentialsFile())) {
+        if (!VitalFile.exists(credentialFiles.file())) {
           RootCredentials.keep(credentials.get(), place.claim());
         }
       }
