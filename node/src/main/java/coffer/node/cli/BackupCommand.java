@@ -15,7 +15,7 @@ import coffer.node.cli.option.LocalOnly;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.OptionNumber;
 import coffer.node.config.Quantities;
-import coffer.node.config.RememberedStore;
+import coffer.node.config.RememberedMount;
 import coffer.node.config.StartException;
 import coffer.node.config.UserPath;
 import coffer.node.runtime.Count;
@@ -137,8 +137,8 @@ final class BackupCommand implements Runnable {
   private void make(BackupPlace named) throws IOException {
     var remembered =
         Places.folderOf(place.place)
-            .map(to -> RememberedStore.ofBackups(folder.configuration(), to));
-    remembered.ifPresent(RememberedStore::requireBackupsMounted);
+            .flatMap(to -> RememberedMount.of(folder.configuration().hostFolder(), to));
+    remembered.ifPresent(RememberedMount::requireForBackup);
     var result =
         Backup.run(
             () -> folder.settings().data(),
@@ -147,7 +147,7 @@ final class BackupCommand implements Runnable {
             KeyAdvice.isDeclaredSaved(System.getenv()),
             Clock.systemUTC(),
             place::tell);
-    remembered.ifPresent(RememberedStore::rememberBackups);
+    remembered.ifPresent(RememberedMount::remember);
     var made = result.manifest();
     place.print(
         Summary.of(Manifest.of(named, made.id())),

@@ -1,22 +1,17 @@
 package coffer.node.config;
 
 import coffer.kms.stage.Reason;
+import coffer.node.config.MountTable.Entry;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The mount table, which tells whether a folder outlives the container of this process. */
+/** The rules that keep a root key out of folders which end with a container. */
 final class ContainerVolumes {
   /** The image sets this property. */
   private static final String IN_CONTAINER = "coffer.container";
-
-  private static final Path TABLE = Path.of("/proc/self/mountinfo");
-  private static final Pattern ESCAPE = Pattern.compile("\\\\([0-7]{3})");
 
   /** As Docker and Podman name them, and as containerd and CRI-O do for an image's VOLUME. */
   private static final Pattern ANONYMOUS =
@@ -30,65 +25,50 @@ final class ContainerVolumes {
       secret as root-key-file, a new store needs no such volume\
       """;
 
-  /**
-   * @param root the folder of the file system that is mounted
-   * @param point where it is mounted
-   */
-  private record Mount(String device, Path root, Path point, String type) {
-    /** Parses a line as proc_pid_mountinfo(5) describes it. */
-    static Mount of(String line) {
-      var fields = List.of(line.split(" "));
-      var type = fields.get(fields.indexOf("-") + 1);
-      return new Mount(fields.get(2), path(fields.get(3)), path(fields.get(4)), type);
-    }
+  private final MountTable table;
 
-    private static Path path(String field) {
-      return Path.of(
-          ESCAPE
-              .matcher(field)
-              .replaceAll(code -> "\\" + Character.toString(Integer.parseInt(code.group(1), 8))));
-    }
+  ContainerVolumes(MountTable table) {
+    this.table = table;
+  }
 
-    boolean isOverlay() {
-      return type.contains("overlay");
-    }
-
-    boolean isMemory() {
-      return type.equals("tmpfs") || type.equals("ramfs");
-    }
-
-    /** What makes it end with the container or its pod, if anything does. */
-    Optional<String> transience() {
-      if (isOverlay()) {
-        return Optional.of("on an overlay file system");
-      }
-      if (isMemory()) {
-        return Optional.of("only in memory");
-      }
-      if (root.toString().contains("/kubernetes.io~empty-dir/")) {
-        return Optional.of("on an emptyDir");
-      }
-      return ANONYMOUS.matcher(root.toString()).find()
-          ? Optional.of("on a volume without a name")
-          : Optional.empty();
-    }
-
-    /** Whether whoever has this volume has the other one too. */
-    boolean includes(Mount other) {
-      return device.equals(other.device) && other.root.startsWith(root);
+  private static ContainerVolumes ofThisProcess() {
+    try {
+      return new ContainerVolumes(MountTable.read());
+    } catch (IOException failed) {
+      throw new StartException(
+          "cannot tell whether the host folder outlives the container: " + Reason.of(failed));
     }
   }
 
-  private final List<Mount> mounts;
+  private static boolean isOverlay(Entry mount) {
+    return mount.type().contains("overlay");
+  }
 
-  ContainerVolumes(List<String> table) {
-    mounts = table.stream().map(Mount::of).toList();
+  private static boolean isMemory(Entry mount) {
+    return mount.type().equals("tmpfs") || mount.type().equals("ramfs");
+  }
+
+  /** What makes a mount end with the container or its pod, if anything does. */
+  private static Optional<String> transience(Entry mount) {
+    if (isOverlay(mount)) {
+      return Optional.of("on an overlay file system");
+    }
+    if (isMemory(mount)) {
+      return Optional.of("only in memory");
+    }
+    var root = mount.root().toString();
+    if (root.contains("/kubernetes.io~empty-dir/")) {
+      return Optional.of("on an emptyDir");
+    }
+    return ANONYMOUS.matcher(root).find()
+        ? Optional.of("on a volume without a name")
+        : Optional.empty();
   }
 
   /** Does as {@link #requireLasting}, if this process runs in Coffer's image. */
   static void requireOfThisProcess(Path host, List<Path> drives, String content) {
     if (Boolean.getBoolean(IN_CONTAINER)) {
-      new ContainerVolumes(table())
+      ofThisProcess()
           .requireLasting(
               HostFolder.resolved(host),
               drives.stream().map(HostFolder::resolved).toList(),
@@ -96,15 +76,9 @@ final class ContainerVolumes {
     }
   }
 
-  /**
-   * Does as {@link #requireOutlasting} where there is a mount table. Coffer's image has the
-   * stricter check.
-   */
+  /** Does as {@link #requireOutlasting}. Coffer's image has the stricter check. */
   static void requireOfDefault(Path host, Path data) {
-    if (Files.isReadable(TABLE)) {
-      new ContainerVolumes(table())
-          .requireOutlasting(HostFolder.resolved(host), HostFolder.resolved(data));
-    }
+    ofThisProcess().requireOutlasting(HostFolder.resolved(host), HostFolder.resolved(data));
   }
 
   /**
@@ -113,11 +87,11 @@ final class ContainerVolumes {
    * @throws StartException if the data would outlive the key in the host folder
    */
   void requireOutlasting(Path host, Path data) {
-    var transience = mountOf(host).transience();
-    var ofData = mountOf(data);
+    var transience = transience(table.entryOf(host));
+    var ofData = table.entryOf(data);
     // An engine gives a volume without a name, or an emptyDir, to the container's successor.
     boolean endsToo =
-        ofData.isOverlay() || ofData.isMemory() || ofData.transience().equals(transience);
+        isOverlay(ofData) || isMemory(ofData) || transience(ofData).equals(transience);
     if (transience.isPresent() && !endsToo) {
       throw new StartException(
           ("the root key would end with this container or boot, and the data in %s would not: the"
@@ -128,19 +102,6 @@ final class ContainerVolumes {
     }
   }
 
-  private static List<String> table() {
-    try {
-      // The JVM of the image has no locale, and then takes only ASCII for paths.
-      return Files.readString(TABLE, StandardCharsets.ISO_8859_1)
-          .replaceAll("\\P{ASCII}", "_")
-          .lines()
-          .toList();
-    } catch (IOException failed) {
-      throw new StartException(
-          "cannot tell whether the host folder outlives the container: " + Reason.of(failed));
-    }
-  }
-
   /**
    * All paths are absolute, and without links.
    *
@@ -148,57 +109,20 @@ final class ContainerVolumes {
    * @throws StartException unless the host folder is on a lasting volume that has no drive
    */
   void requireLasting(Path host, List<Path> drives, String content) {
-    var volume = mountOf(host);
+    var volume = table.entryOf(host);
     var transience =
-        volume.point().getParent() == null ? Optional.of("on no volume") : volume.transience();
+        volume.point().getParent() == null ? Optional.of("on no volume") : transience(volume);
     if (transience.isPresent()) {
       throw new StartException(
           "%s would end with this container, since the host folder %s is %s. %s"
               .formatted(content, host, transience.get(), WAY_OUT));
     }
     for (var drive : drives) {
-      if (mountOf(drive).includes(volume)) {
+      if (table.entryOf(drive).includes(volume)) {
         throw new StartException(
             "the host folder %s is on the same volume as %s, and would leave the machine with it. %s"
                 .formatted(host, drive, WAY_OUT));
       }
     }
-  }
-
-  /** Does as {@link #boundAt} where the mount table can be read. */
-  static Optional<Path> bindPointOf(Path folder) {
-    try {
-      return new ContainerVolumes(table()).boundAt(folder);
-    } catch (StartException noTable) {
-      return Optional.empty();
-    }
-  }
-
-  /**
-   * Returns the nearest point at or above a folder at which another folder of the same file system
-   * is mounted. A folder that is bound to itself, as systemd does for a service, hides nothing and
-   * does not count. The path is absolute, and without links.
-   */
-  Optional<Path> boundAt(Path folder) {
-    var mount = mountOf(folder);
-    var parent = mount.point().getParent();
-    if (parent == null) {
-      return Optional.empty();
-    }
-    var outer = mountOf(parent);
-    if (!outer.device().equals(mount.device())) {
-      return Optional.empty();
-    }
-    var hidden = outer.root().resolve(outer.point().relativize(mount.point()));
-    return hidden.equals(mount.root()) ? boundAt(parent) : Optional.of(mount.point());
-  }
-
-  /** Of several mounts at one point, the last hides the others. */
-  private Mount mountOf(Path folder) {
-    return mounts.reversed().stream()
-        .filter(mount -> folder.startsWith(mount.point()))
-        .max(Comparator.comparingInt(mount -> mount.point().getNameCount()))
-        // The table of a process in a chroot may lack its root.
-        .orElseGet(() -> new Mount("", Path.of("/"), Path.of("/"), ""));
   }
 }

@@ -23,7 +23,7 @@ record Mount(Path point, String kind) {
     }
     var device = Files.getAttribute(point, "unix:dev");
     // Both sides of such a mount have the same device.
-    var top = ContainerVolumes.bindPointOf(point).orElse(Path.of("/"));
+    var top = MountTable.read().boundAt(point).orElse(Path.of("/"));
     for (var above = point.getParent();
         above != null
             && above.startsWith(top)

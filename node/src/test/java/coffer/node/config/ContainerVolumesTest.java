@@ -1,14 +1,11 @@
 package coffer.node.config;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,26 +23,8 @@ final class ContainerVolumesTest {
   }
 
   private static void check(String host, String... table) {
-    new ContainerVolumes(List.of(table))
+    new ContainerVolumes(MountTable.parse(List.of(table)))
         .requireLasting(Path.of(host), List.of(Path.of("/data/node")), "the root key");
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    // the device, root and point of two mounts, and the point that counts for /mnt/disk/data
-    "8:1 /@/srv/a /mnt/disk, 8:2 / /boot, /mnt/disk",
-    "8:1 /@/srv/a /mnt/disk/data, 8:2 / /boot, /mnt/disk/data",
-    "8:1 /@/srv/a /mnt/disk, 8:1 /@/srv/a/data /mnt/disk/data, /mnt/disk",
-    "8:1 /@/srv/a /mnt/disk, 8:1 /@/srv/a /mnt/disk, /mnt/disk",
-    "8:1 /@/mnt /mnt, 8:1 /@/mnt/disk/data /mnt/disk/data,",
-    "8:2 / /mnt/disk, 8:2 /data /mnt/disk/data,",
-    "8:1 /@/srv/a /mnt/disk2, 8:2 / /boot,"
-  })
-  void bindMountCountsUnlessItShowsTheFolderThatItHides(String first, String second, Path point) {
-    var table =
-        Stream.of("8:1 /@ /", first, second).map("3 1 %s rw - btrfs source rw"::formatted).toList();
-    assertEquals(
-        Optional.ofNullable(point), new ContainerVolumes(table).boundAt(Path.of("/mnt/disk/data")));
   }
 
   @ParameterizedTest
@@ -96,7 +75,9 @@ final class ContainerVolumesTest {
   void outsideTheImageTheDataMustNotOutliveTheKey(String home, String data, boolean refused) {
     var table = List.of(mount("0:50", "/", "/", home), mount("8:1", "/", "/data", data));
     Executable check =
-        () -> new ContainerVolumes(table).requireOutlasting(Path.of("/root"), Path.of("/data"));
+        () ->
+            new ContainerVolumes(MountTable.parse(table))
+                .requireOutlasting(Path.of("/root"), Path.of("/data"));
     if (refused) {
       assertThrows(StartException.class, check);
     } else {
@@ -106,7 +87,9 @@ final class ContainerVolumesTest {
 
   @Test
   void dataOnAVolumeWithoutANameOutlivesOnlyAKeyElsewhere() {
-    var volumes = new ContainerVolumes(List.of(ROOT, mount("8:1", "/ID/_data", "/data", "ext4")));
+    var volumes =
+        new ContainerVolumes(
+            MountTable.parse(List.of(ROOT, mount("8:1", "/ID/_data", "/data", "ext4"))));
     var data = Path.of("/data/node");
     assertThrows(StartException.class, () -> volumes.requireOutlasting(Path.of("/root"), data));
     volumes.requireOutlasting(Path.of("/data/home"), data);

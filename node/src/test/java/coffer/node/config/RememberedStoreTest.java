@@ -1,6 +1,5 @@
 package coffer.node.config;
 
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -115,32 +114,6 @@ final class RememberedStoreTest {
     assertTrue(said.contains("delete that file"), said);
     Files.delete(Path.of(said.replaceFirst(".* from (\\S+): .*", "$1")));
     assertEquals(Optional.empty(), expected(on(". ext4")));
-  }
-
-  private RememberedStore backupsOn(String point, String kind) {
-    var mount = new Mount(HostFolder.resolved(folder.resolve(point)), kind);
-    return new RememberedStore(
-        configuration(), folder.resolve("usb/backups"), Optional.empty(), _ -> mount);
-  }
-
-  @Test
-  void backupsMayFillAnyDiskButNotTheMountPointOfAMissingOne() throws IOException {
-    backupsOn(".", "ext4").requireBackupsMounted();
-    backupsOn("usb", "ext4").rememberBackups();
-    backupsOn("usb", "ext4").requireBackupsMounted();
-    backupsOn("usb", "xfs").requireBackupsMounted();
-
-    var unmounted = backupsOn(".", "ext4");
-    var refusal = assertThrows(StartException.class, unmounted::requireBackupsMounted);
-    Files.delete(Path.of(String.valueOf(refusal.getMessage()).replaceFirst(".* delete ", "")));
-    unmounted.requireBackupsMounted();
-  }
-
-  @Test
-  void backupsNeedNoHostFolder() throws IOException {
-    Files.createFile(folder.resolve("host"));
-    assertDoesNotThrow(backupsOn("usb", "ext4")::rememberBackups);
-    assertDoesNotThrow(backupsOn(".", "ext4")::requireBackupsMounted);
   }
 
   @Test
