@@ -131,6 +131,11 @@ public final class DataFolder implements AutoCloseable {
     return FolderIdentity.isIn(path);
   }
 
+  /** The file that a folder has from the beginning of a restore to its end. */
+  public static Path restoreMark(Path path) {
+    return path.resolve("restoring");
+  }
+
   /** The folder of the certificate authority. */
   public static Path tls(Path path) {
     return path.resolve("tls");

@@ -106,9 +106,12 @@ public final class RememberedStore {
     }
   }
 
-  /** Records the store in the data folder, if that is there. A failure is logged. */
+  /**
+   * Records the store in the data folder, if that is there and no restore may yet remove it. A
+   * failure is logged.
+   */
   public void remember() {
-    if (mount.isEmpty() || !DataFolder.exists(data)) {
+    if (mount.isEmpty() || !DataFolder.exists(data) || Files.exists(DataFolder.restoreMark(data))) {
       return;
     }
     try {

@@ -11,6 +11,7 @@ import coffer.node.config.DataFolder;
 import coffer.node.config.HostFolder;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeSettings;
+import coffer.node.config.RememberedStore;
 import coffer.node.config.RootCredentials;
 import coffer.node.config.StartException;
 import coffer.node.config.UserPolicyReview;
@@ -127,7 +128,10 @@ public final class Node implements AutoCloseable {
    * @throws RuntimeException when a part cannot start; started parts are stopped again
    */
   public static Started start(NodeConfiguration configuration, Clock clock, Runnable restart) {
-    return start(configuration, clock, restart, () -> {}, () -> true);
+    var remembered = new RememberedStore(configuration);
+    var expected = remembered.configuration();
+    return remembered.open(
+        () -> start(expected, clock, restart, () -> {}, () -> true), with -> with.node().folder());
   }
 
   /** Starts a node with the defaults of the settings that only {@link NodeConfiguration} has. */

@@ -95,6 +95,16 @@ final class RememberedStoreTest {
   }
 
   @Test
+  void restoreThatFailsLeavesNoStoreToExpect() throws IOException {
+    create();
+    Files.createFile(DataFolder.restoreMark(data()));
+    on("disk/data ext4").remember();
+    DataFolder.delete(data());
+
+    assertEquals(Optional.empty(), expected(on("disk/data ext4")));
+  }
+
+  @Test
   void refusalNamesTheFileWhoseDeletionEndsIt() throws IOException {
     create();
     on("disk ext4").remember();

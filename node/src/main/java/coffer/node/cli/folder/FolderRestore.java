@@ -37,7 +37,6 @@ import java.util.function.Supplier;
  * drives: the next restore of these goes on, and any other begins anew.
  */
 public final class FolderRestore {
-  private static final String MARK = "restoring";
 
   private final Path data;
   private final RestoredDrives drives;
@@ -95,7 +94,7 @@ public final class FolderRestore {
    * @throws StartException with what to do
    */
   public static void requireWhole(Path data) {
-    if (Files.exists(data.resolve(MARK))) {
+    if (Files.exists(DataFolder.restoreMark(data))) {
       throw new StartException(
           "the restore into "
               + data
@@ -126,7 +125,7 @@ public final class FolderRestore {
     var first = settings.get();
     var data = first.data();
     requireEmpty(data);
-    if (Files.exists(data.resolve(MARK)) && DataFolder.inUse(data)) {
+    if (Files.exists(DataFolder.restoreMark(data)) && DataFolder.inUse(data)) {
       throw new StartException("another command is restoring into " + data);
     }
     var restore = of(first, host, place, id, keyFile);
@@ -160,7 +159,7 @@ public final class FolderRestore {
         node.get().close();
       }
       restore.noteCopy();
-      Files.delete(data.resolve(MARK));
+      Files.delete(DataFolder.restoreMark(data));
       DurableFile.forceFolder(data);
       if (!first.drives().isEmpty()) {
         progress.accept(
@@ -176,7 +175,7 @@ public final class FolderRestore {
         throw failed;
       }
       restore.empty();
-      Files.deleteIfExists(data.resolve(MARK));
+      Files.deleteIfExists(DataFolder.restoreMark(data));
       if (!existed) {
         Files.deleteIfExists(data);
       }
@@ -192,14 +191,14 @@ public final class FolderRestore {
   }
 
   private void mark(String text) throws IOException {
-    DurableFile.replace(data.resolve(MARK), text.getBytes(StandardCharsets.UTF_8));
+    DurableFile.replace(DataFolder.restoreMark(data), text.getBytes(StandardCharsets.UTF_8));
   }
 
   /** Starts the node of an interrupted restore with this mark, if that has written something. */
   private Optional<Node> resume(
       String mark, Supplier<NodeSettings> settings, Clock clock, Consumer<String> progress)
       throws IOException {
-    var file = data.resolve(MARK);
+    var file = DataFolder.restoreMark(data);
     if (!Files.exists(file)
         || !Arrays.equals(Files.readAllBytes(file), mark.getBytes(StandardCharsets.UTF_8))) {
       return Optional.empty();
@@ -226,7 +225,7 @@ public final class FolderRestore {
 
   private static void requireEmpty(Path data) throws IOException {
     DataFolder.requireOwner(data);
-    if (!Files.exists(data) || Files.exists(data.resolve(MARK))) {
+    if (!Files.exists(data) || Files.exists(DataFolder.restoreMark(data))) {
       return;
     }
     try (var files = Files.newDirectoryStream(data)) {
@@ -272,7 +271,7 @@ public final class FolderRestore {
     drives.empty();
     try (var files = Files.newDirectoryStream(data)) {
       for (var file : files) {
-        if (!file.endsWith(MARK) && !file.endsWith("lost+found")) {
+        if (!file.equals(DataFolder.restoreMark(data)) && !file.endsWith("lost+found")) {
           DataFolder.delete(file);
         }
       }

@@ -98,7 +98,7 @@ public final class Mirrors implements AutoCloseable {
   public static Mirrors start(Home home, Source source, Workers workers) {
     var mirrors = new Mirrors(home, source, workers);
     // A restore that fails empties the data folder, and must leave no mirror to start from.
-    if (Files.exists(home.settings().data().resolve("restoring"))) {
+    if (Files.exists(DataFolder.restoreMark(home.settings().data()))) {
       return mirrors;
     }
     try {
