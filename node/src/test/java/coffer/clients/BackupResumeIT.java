@@ -13,11 +13,14 @@ import coffer.node.backup.format.Manifest;
 import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.place.FolderPlace;
 import coffer.node.backup.restore.BucketRestore;
+import coffer.node.cli.doctor.Doctor;
 import coffer.node.cli.folder.FolderRestore;
 import coffer.node.config.HostFolder;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
+import coffer.node.start.Node;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
@@ -157,7 +160,7 @@ final class BackupResumeIT {
   void restoreIntoFolderReadsOnlyTheRest(@TempDir Path folder) throws Exception {
     var data = folder.resolve("data");
     assertThrows(AccessDeniedException.class, () -> restore(giving(1), data));
-    assertThrows(StartException.class, () -> FolderRestore.requireWhole(data));
+    assertNothingTakesItForAStore(data);
 
     var said = new ArrayList<String>();
     restore(giving(2), data, said::add);
@@ -166,6 +169,19 @@ final class BackupResumeIT {
     try (var restored = StartedServer.embeddedIn(data);
         var client = restored.s3()) {
       assertHasAll(client, "kept");
+    }
+  }
+
+  private static void assertNothingTakesItForAStore(Path data) {
+    var configuration =
+        NodeConfiguration.of(NodeOptions.parse("--data=" + data, "--port=0"), Map.of());
+    var answers =
+        List.of(
+            assertThrows(StartException.class, () -> StartedServer.embeddedIn(data)),
+            assertThrows(StartException.class, () -> Node.start(configuration, CLOCK, () -> {})),
+            Doctor.examine(configuration));
+    for (var answer : answers) {
+      assertTrue(answer.toString().contains("run coffer restore again"), answer::toString);
     }
   }
 

@@ -26,7 +26,7 @@ final class InitCommand implements Runnable {
       throw new StartException(
           "coffer init creates only the data folder: give --drive to coffer serve");
     }
-    var remembered = new RememberedStore(NodeConfiguration.of(options, System.getenv()), options);
+    var remembered = new RememberedStore(NodeConfiguration.of(options, System.getenv()));
     var configuration = remembered.configuration();
     var token =
         remembered.open(

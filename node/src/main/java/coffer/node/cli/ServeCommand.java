@@ -3,7 +3,6 @@ package coffer.node.cli;
 import coffer.http.console.ConsoleRedirect;
 import coffer.leniency.Strictness;
 import coffer.node.admin.EndpointRoutes;
-import coffer.node.cli.folder.FolderRestore;
 import coffer.node.cluster.local.LocalCluster;
 import coffer.node.config.MirrorPaths;
 import coffer.node.config.NodeConfiguration;
@@ -54,11 +53,9 @@ public final class ServeCommand implements Runnable {
 
   @Override
   public void run() {
-    var given = NodeConfiguration.of(options, System.getenv());
-    var remembered = new RememberedStore(given, options);
+    var remembered = new RememberedStore(NodeConfiguration.of(options, System.getenv()));
     var configuration = remembered.configuration();
     var settings = configuration.settings();
-    FolderRestore.requireWhole(settings.data());
     System.out.println("coffer: zone " + settings.zone());
     System.out.println("coffer: data in " + settings.data());
     var systemd = SystemdNotifier.ofThisProcess();

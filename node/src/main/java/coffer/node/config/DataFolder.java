@@ -136,6 +136,20 @@ public final class DataFolder implements AutoCloseable {
     return path.resolve("restoring");
   }
 
+  /**
+   * Refuses a folder that a restore has not finished.
+   *
+   * @throws StartException with what to do
+   */
+  public static void requireNoRestore(Path path) {
+    if (Files.exists(restoreMark(path))) {
+      throw new StartException(
+          "the restore into "
+              + path
+              + " has not finished: run coffer restore again, or delete the folder");
+    }
+  }
+
   /** The folder of the certificate authority. */
   public static Path tls(Path path) {
     return path.resolve("tls");

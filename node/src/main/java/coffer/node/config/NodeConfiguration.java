@@ -1,9 +1,11 @@
 package coffer.node.config;
 
 import coffer.http.declared.Declarations;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +31,7 @@ public final class NodeConfiguration {
   private final boolean simulatedZones;
   private final Duration cutOffLimit;
   private final HostFolder hostFolder;
+  private final Optional<Path> clusterIdFile;
 
   private NodeConfiguration(
       NodeSettings settings,
@@ -37,7 +40,8 @@ public final class NodeConfiguration {
       boolean singleNodeZones,
       boolean simulatedZones,
       Duration cutOffLimit,
-      HostFolder hostFolder) {
+      HostFolder hostFolder,
+      Optional<Path> clusterIdFile) {
     this.settings = settings;
     this.endpoint = endpoint;
     this.declarations = declarations;
@@ -45,6 +49,7 @@ public final class NodeConfiguration {
     this.simulatedZones = simulatedZones;
     this.cutOffLimit = cutOffLimit;
     this.hostFolder = hostFolder;
+    this.clusterIdFile = clusterIdFile;
   }
 
   /**
@@ -70,7 +75,8 @@ public final class NodeConfiguration {
             .map(Setting::flag)
             .orElse(file.flag(SIMULATED_ZONES)),
         file.find(CUT_OFF_LIMIT).map(NodeConfiguration::cutOffLimit).orElse(CUT_OFF_DEFAULT),
-        HostFolder.of(options, file, environment));
+        HostFolder.of(options, file, environment),
+        options.clusterIdPath());
   }
 
   private static Duration cutOffLimit(Setting setting) {
@@ -95,7 +101,8 @@ public final class NodeConfiguration {
         false,
         false,
         CUT_OFF_DEFAULT,
-        HostFolder.usual());
+        HostFolder.usual(),
+        Optional.empty());
   }
 
   public NodeSettings settings() {
@@ -125,7 +132,14 @@ public final class NodeConfiguration {
   /** Replaces the {@link NodeSettings}, and keeps the newer settings. */
   public NodeConfiguration with(NodeSettings other) {
     return new NodeConfiguration(
-        other, endpoint, declarations, singleNodeZones, simulatedZones, cutOffLimit, hostFolder);
+        other,
+        endpoint,
+        declarations,
+        singleNodeZones,
+        simulatedZones,
+        cutOffLimit,
+        hostFolder,
+        clusterIdFile);
   }
 
   /** This method and its result are not part of the Java API. */
@@ -136,11 +150,23 @@ public final class NodeConfiguration {
   /** This method is not part of the Java API. */
   public NodeConfiguration withHostFolder(HostFolder other) {
     return new NodeConfiguration(
-        settings, endpoint, declarations, singleNodeZones, simulatedZones, cutOffLimit, other);
+        settings,
+        endpoint,
+        declarations,
+        singleNodeZones,
+        simulatedZones,
+        cutOffLimit,
+        other,
+        clusterIdFile);
+  }
+
+  Optional<ClusterIdFile> clusterIdFile() {
+    return clusterIdFile.map(ClusterIdFile::new);
   }
 
   /**
-   * For {@link NodeSettings}, which cannot tell TLS by default from TLS by a setting.
+   * For {@link NodeSettings}, which cannot tell TLS by default from TLS by a setting, and has the
+   * id from a {@link ClusterIdFile} but not the file.
    *
    * @throws StartException as a start with this configuration would
    */
@@ -154,7 +180,8 @@ public final class NodeConfiguration {
         singleNodeZones,
         simulatedZones,
         cutOffLimit,
-        hostFolder);
+        hostFolder,
+        Optional.empty());
   }
 
   @Override
@@ -166,12 +193,20 @@ public final class NodeConfiguration {
         && singleNodeZones == that.singleNodeZones
         && simulatedZones == that.simulatedZones
         && cutOffLimit.equals(that.cutOffLimit)
-        && hostFolder.equals(that.hostFolder);
+        && hostFolder.equals(that.hostFolder)
+        && clusterIdFile.equals(that.clusterIdFile);
   }
 
   @Override
   public int hashCode() {
     return Objects.hash(
-        settings, endpoint, declarations, singleNodeZones, simulatedZones, cutOffLimit, hostFolder);
+        settings,
+        endpoint,
+        declarations,
+        singleNodeZones,
+        simulatedZones,
+        cutOffLimit,
+        hostFolder,
+        clusterIdFile);
   }
 }

@@ -302,7 +302,11 @@ public final class NodeOptions {
 
   /** The file in which the node remembers its store. */
   public Optional<ClusterIdFile> clusterIdFile() {
-    return Optional.ofNullable(clusterIdFile).map(UserPath::of).map(ClusterIdFile::new);
+    return clusterIdPath().map(ClusterIdFile::new);
+  }
+
+  Optional<Path> clusterIdPath() {
+    return Optional.ofNullable(clusterIdFile).map(UserPath::of);
   }
 
   Optional<String> token() {

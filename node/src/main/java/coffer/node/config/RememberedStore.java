@@ -30,18 +30,12 @@ public final class RememberedStore {
   private NodeSettings expected;
 
   public RememberedStore(NodeConfiguration configuration) {
-    this(configuration, Optional.empty(), Mount::of);
+    this(configuration, Mount::of);
   }
 
-  /** With the file of {@code --cluster-id-file}, if the options name one. */
-  public RememberedStore(NodeConfiguration configuration, NodeOptions options) {
-    this(configuration, options.clusterIdFile(), Mount::of);
-  }
-
-  RememberedStore(
-      NodeConfiguration configuration, Optional<ClusterIdFile> named, RememberedMount.Probe probe) {
+  RememberedStore(NodeConfiguration configuration, RememberedMount.Probe probe) {
     given = configuration;
-    this.named = named;
+    named = configuration.clusterIdFile();
     decisive = named;
     expected = configuration.settings();
     data = expected.data().toAbsolutePath().normalize();
@@ -106,12 +100,9 @@ public final class RememberedStore {
     }
   }
 
-  /**
-   * Records the store in the data folder, if that is there and no restore may yet remove it. A
-   * failure is logged.
-   */
+  /** Records the store in the data folder, if that is there. A failure is logged. */
   public void remember() {
-    if (mount.isEmpty() || !DataFolder.exists(data) || Files.exists(DataFolder.restoreMark(data))) {
+    if (mount.isEmpty() || !DataFolder.exists(data)) {
       return;
     }
     try {

@@ -5,6 +5,7 @@ public final class StartException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   public StartException(String message) {
-    super(message, null, false, false);
+    // Without a stack trace, "java Program.java" fails while it prints an uncaught exception.
+    super(message, null, false, true);
   }
 }

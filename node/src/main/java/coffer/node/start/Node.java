@@ -139,6 +139,18 @@ public final class Node implements AutoCloseable {
     return start(NodeConfiguration.of(settings), clock, restart);
   }
 
+  /** Starts the node through which a restore fills its folder. This is not part of the Java API. */
+  public static Node startToRestore(NodeSettings settings, HostFolder host, Clock clock) {
+    var configuration = NodeConfiguration.of(settings).withHostFolder(host);
+    return start(
+            settings,
+            host,
+            Optional.empty(),
+            () -> true,
+            home -> new Node(home, configuration, clock, () -> {}, () -> {}, () -> false))
+        .node();
+  }
+
   /**
    * @param displaced ends the process; see {@link FolderWatch}
    * @param giveUp ends the wait of a cluster's node for a disk that takes no writes
@@ -151,6 +163,7 @@ public final class Node implements AutoCloseable {
       BooleanSupplier giveUp) {
     var settings = configuration.settings();
     LateMounts.await(settings);
+    DataFolder.requireNoRestore(settings.data());
     var exposure = configuration.endpoint().exposure();
     if (exposure.tlsByDefault()) {
       exposure.requireSameProtocol(Home.find(settings).data(), settings.host());

@@ -34,14 +34,10 @@ final class RememberedStoreTest {
   }
 
   /** The mount is its point within the temporary folder, and its kind. */
-  private RememberedStore on(String mount, Optional<ClusterIdFile> named, String... options) {
+  private RememberedStore on(String mount, String... options) {
     var words = mount.split(" ", -1);
     var point = HostFolder.resolved(folder.resolve(words[0]));
-    return new RememberedStore(configuration(options), named, _ -> new Mount(point, words[1]));
-  }
-
-  private RememberedStore on(String mount) {
-    return on(mount, Optional.empty());
+    return new RememberedStore(configuration(options), _ -> new Mount(point, words[1]));
   }
 
   private String create() {
@@ -73,9 +69,8 @@ final class RememberedStoreTest {
     assertEquals(Optional.of(id).filter(_ -> binds), expected(on(now)));
     assertEquals(
         Optional.of(id).filter(_ -> gone),
-        expected(on(now, Optional.of(new ClusterIdFile(folder.resolve("id"))))));
-    var joining =
-        on(now, Optional.empty(), "--cluster-host=a", "--join=b:7350", "--cluster-id=" + id);
+        expected(on(now, "--cluster-id-file=" + folder.resolve("id"))));
+    var joining = on(now, "--cluster-host=a", "--join=b:7350", "--cluster-id=" + id);
     if (gone) {
       assertThrows(StartException.class, joining::configuration);
     } else {
@@ -92,16 +87,6 @@ final class RememberedStoreTest {
 
     assertEquals(Optional.empty(), expected(on("disk xfs")));
     assertEquals(Optional.of(first), expected(on(". ext4")));
-  }
-
-  @Test
-  void restoreThatFailsLeavesNoStoreToExpect() throws IOException {
-    create();
-    Files.createFile(DataFolder.restoreMark(data()));
-    on("disk/data ext4").remember();
-    DataFolder.delete(data());
-
-    assertEquals(Optional.empty(), expected(on("disk/data ext4")));
   }
 
   @Test

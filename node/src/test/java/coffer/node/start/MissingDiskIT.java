@@ -1,9 +1,11 @@
 package coffer.node.start;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.config.DataFolder;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
 import coffer.node.config.StartException;
@@ -29,23 +31,46 @@ final class MissingDiskIT {
             "--data=" + point.resolve("data"),
             "--host-folder=" + folder.resolve("host"),
             "--port=0");
-    var configuration = NodeConfiguration.of(options, Map.of());
     var disk = Files.createTempDirectory(Path.of("/dev/shm"), "coffer-disk");
     try {
       Files.createSymbolicLink(point, disk);
-      Node.start(configuration, Clock.systemUTC(), () -> {}).node().close();
+      start(options);
     } finally {
       Folders.delete(disk);
     }
     Files.delete(point);
     Files.createDirectory(point);
 
-    var refusal =
-        assertThrows(
-            StartException.class, () -> Node.start(configuration, Clock.systemUTC(), () -> {}));
+    var refusal = assertThrows(StartException.class, () -> start(options));
 
     assertTrue(
         String.valueOf(refusal.getMessage()).contains("delete that file"), refusal::toString);
     assertEquals(List.of(), Folders.list(point));
+    assertNotEquals(0, refusal.getStackTrace().length, "the source launcher needs one");
+  }
+
+  @Test
+  void nodeInAProgramKeepsItsClusterIdFile() throws IOException {
+    var id = folder.resolve("id");
+    var data = folder.resolve("data");
+    var options =
+        NodeOptions.parse(
+            "--data=" + data,
+            "--host-folder=" + folder.resolve("host"),
+            "--cluster-id-file=" + id,
+            "--port=0");
+    start(options);
+    Folders.delete(data);
+
+    var refusal = assertThrows(StartException.class, () -> start(options));
+
+    assertTrue(refusal.toString().contains(id + ": delete that file"), refusal::toString);
+    Files.delete(id);
+    start(options);
+    assertEquals(DataFolder.clusterIdOf(data), Files.readString(id).strip());
+  }
+
+  private static void start(NodeOptions options) {
+    Node.start(NodeConfiguration.of(options, Map.of()), Clock.systemUTC(), () -> {}).node().close();
   }
 }

@@ -52,6 +52,7 @@ final class FolderChecks {
       return findings;
     }
     try {
+      DataFolder.requireNoRestore(data);
       var folder = DataFolder.openUnlocked(data);
       findings.add(Finding.ok(SUBJECT, "node " + folder.nodeId()));
       findings.add(rootKey(settings));

@@ -13,7 +13,6 @@ import coffer.node.backup.service.NodeSecrets;
 import coffer.node.config.DataFolder;
 import coffer.node.config.ExposedSecrets;
 import coffer.node.config.HostFolder;
-import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeSettings;
 import coffer.node.config.OffsetClock;
 import coffer.node.config.StartException;
@@ -85,20 +84,6 @@ public final class FolderRestore {
       var file = copy.get().toAbsolutePath().toString();
       var now = OffsetClock.system().instant().toString();
       KeyExports.note(data, new KeyExports.Export(manifest.fingerprint(), file, now));
-    }
-  }
-
-  /**
-   * Refuses a folder that an interrupted restore has left.
-   *
-   * @throws StartException with what to do
-   */
-  public static void requireWhole(Path data) {
-    if (Files.exists(DataFolder.restoreMark(data))) {
-      throw new StartException(
-          "the restore into "
-              + data
-              + " was interrupted: run coffer restore again, or delete the folder");
     }
   }
 
@@ -185,9 +170,7 @@ public final class FolderRestore {
 
   /** This node has no clients, so it starts without the configured drain and region aliases. */
   private Node start(Supplier<NodeSettings> settings, Clock clock) {
-    return Node.start(
-            NodeConfiguration.of(onLoopback(settings.get())).withHostFolder(host), clock, () -> {})
-        .node();
+    return Node.startToRestore(onLoopback(settings.get()), host, clock);
   }
 
   private void mark(String text) throws IOException {
