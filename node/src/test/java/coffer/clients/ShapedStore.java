@@ -96,7 +96,7 @@ final class ShapedStore implements AutoCloseable {
     if (shape.nodes > 1) {
       options.addAll(List.of("--cluster-host=127.0.0.1", "--cluster-port=" + ports.get(node)));
       if (shape.isUpgraded() || more.length > 0) {
-        options.add("--cluster-id=" + DataFolder.clusterIdOf(data(0)));
+        options.add("--cluster-id=" + DataFolder.clusterIdOf(data(shape.isUpgraded() ? node : 0)));
         options.add("--join=127.0.0.1:" + ports.get(node == 0 ? 1 : 0));
       }
     }
