@@ -2,7 +2,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import coffer.node.Main;
 import coffer.node.cli.CommandFailure;
-import coffer.node.cli.folder.FolderRestore;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
 import coffer.node.start.NodeSupervisor;
@@ -56,7 +55,6 @@ final class NodeHost {
           NodeConfiguration.of(
               NodeOptions.parse(options.toArray(String[]::new)),
               Map.of("COFFER_SINGLE_NODE_ZONES", "true", "COFFER_SIMULATED_ZONES", "true"));
-      FolderRestore.requireWhole(configuration.settings().data());
       var supervisor = new NodeSupervisor(configuration, Clock.systemUTC());
       supervisor.start();
       nodes.put(name, supervisor);
