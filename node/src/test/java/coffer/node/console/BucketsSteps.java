@@ -38,6 +38,8 @@ final class BucketsSteps {
     browser.heading(DIRECTORY).waitFor();
 
     browser.link("Buckets").first().click();
+    // The page has only the rows in sight, and other tests leave many buckets.
+    browser.field("Find buckets by name").fill(DIRECTORY);
     browser.link(DIRECTORY).click();
     browser.link("Properties").click();
     browser.click("Edit " + ENCRYPTION);
