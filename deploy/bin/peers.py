@@ -48,7 +48,7 @@ class Server:
     name: str
     urls: list[str]
     drives: list[list[Path]]
-    processes: list["subprocess.Popen[bytes]"]
+    processes: list[subprocess.Popen[bytes]]
     certificates: Path | None
 
 
@@ -101,7 +101,7 @@ def running(name: str, shape: Shape, port: int, folder: Path, certificates: Path
             shutil.rmtree(node[0].parent, ignore_errors=True)
 
 
-def spawn(words: list[str], environment: dict[str, str], log: Path) -> "subprocess.Popen[bytes]":
+def spawn(words: list[str], environment: dict[str, str], log: Path) -> subprocess.Popen[bytes]:
     with log.open("w") as output:
         return subprocess.Popen(words, stdout=output, stderr=output, env=os.environ | environment)
 

@@ -34,7 +34,7 @@ def prepare_environment() -> None:
 
 
 class Node(Client):
-    def __init__(self, cluster: "Cluster", number: int) -> None:
+    def __init__(self, cluster: Cluster, number: int) -> None:
         name = f"node{number}"
         self.disks = [cluster.folder / f"{name}-disk{disk + 1}" for disk in range(cluster.drive_count)]
         self.drives = [disk / "coffer" for disk in self.disks]

@@ -180,7 +180,8 @@ class DamageTest(InFolder):
 
     def test_the_library_fails_only_the_chosen_calls(self):
         library, file, io_errors = self.folder / "library.so", self.folder / "7.log", IoErrors(self.folder / "io-errors")
-        subprocess.run(["cc", "-shared", "-fPIC", "-o", library, Path(__file__).parent / "disks/io_errors.c", "-ldl"], check=True)
+        source = Path(__file__).parent / "disks/io_errors.c"
+        subprocess.run(["cc", "-std=gnu23", "-shared", "-fPIC", "-o", library, source, "-ldl"], check=True)
         file.write_bytes(bytes(3 * BLOCK))
 
         def failures(*calls):

@@ -3,10 +3,6 @@
 import time
 from collections.abc import Callable, Iterable
 from concurrent.futures import ThreadPoolExecutor
-from typing import TypeVar
-
-T = TypeVar("T")
-R = TypeVar("R")
 
 
 class Failure(Exception):
@@ -17,7 +13,7 @@ class Violation(Exception):
     """The cluster gave an answer that is wrong at any time, so it is never retried."""
 
 
-def within(seconds: float, attempt: Callable[[], R], pause: float = 1) -> R:
+def within[R](seconds: float, attempt: Callable[[], R], pause: float = 1) -> R:
     """Repeats an attempt until it succeeds. When the time is over, it raises the last failure. The pause doubles, up to a second."""
     deadline = time.monotonic() + seconds
     while True:
@@ -38,6 +34,6 @@ def succeeds(attempt: Callable[[], object]) -> bool:
     return True
 
 
-def in_parallel(call: Callable[[T], R], items: Iterable[T], threads: int = 16) -> list[R]:
+def in_parallel[T, R](call: Callable[[T], R], items: Iterable[T], threads: int = 16) -> list[R]:
     with ThreadPoolExecutor(threads) as pool:
         return list(pool.map(call, items))

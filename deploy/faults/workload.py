@@ -62,7 +62,7 @@ class Keys:
     kms_key: str
 
     @staticmethod
-    def create(node: Client) -> "Keys":
+    def create(node: Client) -> Keys:
         user = "user-" + secrets.token_hex(4)
         policy = {"Version": "2012-10-17", "Statement": [{"Effect": "Allow", "Action": ["s3:*", "s3express:*"], "Resource": "*"}]}
         node.iam("CreateUser", UserName=user)
