@@ -30,10 +30,10 @@
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
-    <archunit.version>1.5.0</archunit.version>
-    <awssdk.version>2.57.8</awssdk.version>
-    <axe.version>4.11.0</axe.version>
-    <bouncycastle.version>1.86</bouncycastle.version>
+    <archunit.version>1.5.1</archunit.version>
+    <awssdk.version>2.59.7</awssdk.version>
+    <axe.version>4.11.3</axe.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <correttocrypto.version>2.5.0</correttocrypto.version>
     <!-- Error Prone runs its default checks, except for these:
       AddressSelection: addresses are literals, which have one address
@@ -46,6 +46,7 @@
       ImmutableEnumChecker: does not recognize unmodifiable lists and functions
       JavaUtilDate: the JDK has it in certificates
       MissingSummary: a comment may consist of its tags
+      MixedMutabilityReturnType: it suggests Guava
       NonApiType: TreeMap and TreeSet tell that the order matters
       OperatorPrecedence: and binds more tightly than or
       ReferenceEquality: identity is a shortcut before a longer comparison
@@ -55,41 +56,46 @@
       TypeParameterUnusedInFormals: test fixtures return what the caller expects
       UnnecessaryLambda: a function can be a constant
       VoidUsed: stages without a result are combined
+      BoxingComparator, ExposedPrivateType, JUnitMethodInvoked, RefactorSwitch, UnnamedVariable: matters of style that are newer than the sources
     -->
-    <errorprone.checks>-Xep:AddressSelection:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ArrayRecordComponent:OFF -Xep:ByteBufferBackingArray:OFF -Xep:DefaultCharset:OFF -Xep:EnumOrdinal:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:ImmutableEnumChecker:OFF -Xep:JavaUtilDate:OFF -Xep:MissingSummary:OFF -Xep:NonApiType:OFF -Xep:OperatorPrecedence:OFF -Xep:ReferenceEquality:OFF -Xep:StaticAssignmentOfThrowable:OFF -Xep:StringConcatToTextBlock:OFF -Xep:StringSplitter:OFF -Xep:TypeParameterUnusedInFormals:OFF -Xep:UnnecessaryLambda:OFF -Xep:VoidUsed:OFF</errorprone.checks>
-    <errorprone-annotations.version>2.48.0</errorprone-annotations.version>
-    <errorprone.version>2.45.0</errorprone.version>
-    <google-java-format.version>1.35.0</google-java-format.version>
-    <hash4j.version>0.31.0</hash4j.version>
+    <errorprone.checks>-Xep:AddressSelection:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ArrayRecordComponent:OFF -Xep:BoxingComparator:OFF -Xep:ByteBufferBackingArray:OFF -Xep:DefaultCharset:OFF -Xep:EnumOrdinal:OFF -Xep:ExposedPrivateType:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:ImmutableEnumChecker:OFF -Xep:JavaUtilDate:OFF -Xep:JUnitMethodInvoked:OFF -Xep:MissingSummary:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:NonApiType:OFF -Xep:OperatorPrecedence:OFF -Xep:RefactorSwitch:OFF -Xep:ReferenceEquality:OFF -Xep:StaticAssignmentOfThrowable:OFF -Xep:StringConcatToTextBlock:OFF -Xep:StringSplitter:OFF -Xep:TypeParameterUnusedInFormals:OFF -Xep:UnnamedVariable:OFF -Xep:UnnecessaryLambda:OFF -Xep:VoidUsed:OFF</errorprone.checks>
+    <errorprone-annotations.version>2.54.0</errorprone-annotations.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <!-- Version 2 has another style, and 1.37 fails under Spotless. -->
+    <google-java-format.version>1.36.1</google-java-format.version>
+    <hash4j.version>0.32.0</hash4j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <!-- The AWS SDK brings the same. -->
     <httpclient.version>5.6.4</httpclient.version>
-    <jackson.version>2.20.1</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <java.release>25</java.release>
     <jmh.version>1.37</jmh.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
-    <lit.version>3.3.1</lit.version>
+    <lit.version>3.3.2</lit.version>
     <lit-element.version>4.2.2</lit-element.version>
     <lit-html.version>3.3.2</lit-html.version>
     <lit-reactive-element.version>2.1.2</lit-reactive-element.version>
-    <logback.version>1.5.20</logback.version>
+    <logback.version>1.6.10</logback.version>
     <!-- The AWS SDK's asynchronous client, which tests use, brings the same. -->
     <netty.version>4.1.138.Final</netty.version>
     <!-- The version that Netty's own pom names. -->
     <netty-tcnative.version>2.0.84.Final</netty-tcnative.version>
-    <nimbus-jose-jwt.version>10.11.1</nimbus-jose-jwt.version>
-    <nullaway.version>0.14.3</nullaway.version>
-    <opentelemetry.version>1.68.0</opentelemetry.version>
-    <pekko-http.version>1.3.0</pekko-http.version>
+    <nimbus-jose-jwt.version>10.11.2</nimbus-jose-jwt.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
+    <pekko-http.version>1.4.2</pekko-http.version>
     <pekko.version>1.7.0</pekko.version>
     <picocli.version>4.7.7</picocli.version>
-    <playwright.version>1.64.0</playwright.version>
+    <playwright.version>1.66.1</playwright.version>
     <prometheus.version>1.10.0</prometheus.version>
+    <!-- Many workarounds depend on this version: see "Upgrade a library" in CONTRIBUTING.md. -->
     <ratis.version>3.3.0</ratis.version>
-    <rocksdb.version>11.8.1</rocksdb.version>
+    <!-- 11.14 rewrites tables after each start, which a replica then fetches again (ReceiverTest), and does not replace a lost
+         file OPTIONS (RowDamageTest). -->
+    <rocksdb.version>11.13.2</rocksdb.version>
     <scala.binary>2.13</scala.binary>
-    <slf4j.version>2.0.17</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <uplot.version>1.6.30</uplot.version>
     <!-- How many JVMs test side by side; the profile java-25 raises it. -->
     <forks>1</forks>
@@ -385,7 +391,7 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <googleJavaFormat>
@@ -398,12 +404,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <environmentVariables>
               <COFFER_JAVA_OPTS>${node.flags}</COFFER_JAVA_OPTS>
@@ -420,7 +426,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${jvm.flags} ${test.flags} -Xms1g -Xmx1g</argLine>
             <environmentVariables>
@@ -438,25 +444,46 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>3.8.1</version>
         </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                  <message>Coffer needs Maven 3.10 or later. Run ./mvnw, which downloads it.</message>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.2.0</version>
+        <version>3.3.0</version>
         <executions>
           <execution>
             <goals>
@@ -471,7 +498,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.1</version>
+        <version>3.16.0</version>
         <configuration>
           <release>${java.release}</release>
           <fork>true</fork>
@@ -522,7 +549,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
-        <version>3.1.0</version>
+        <version>3.2.0</version>
         <inherited>false</inherited>
         <executions>
           <execution>

@@ -33,7 +33,7 @@
       <plugin>
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-maven-plugin</artifactId>
-        <version>2.9.1</version>
+        <version>2.9.3</version>
         <executions>
           <execution>
             <id>libraries</id>

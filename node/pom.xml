@@ -12,6 +12,8 @@
 
   <properties>
     <checkout.path>..</checkout.path>
+    <!-- For the buildnumber plugin, which looks only at its kind and asks the Git of this folder. -->
+    <project.scm.connection>scm:git:file://.</project.scm.connection>
     <s3.client.groups>software.amazon.awssdk,org.apache.httpcomponents</s3.client.groups>
   </properties>
 
@@ -216,7 +218,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>buildnumber-maven-plugin</artifactId>
-        <version>3.2.1</version>
+        <version>3.5.0</version>
         <executions>
           <execution>
             <id>commit</id>
@@ -226,8 +228,6 @@
             <configuration>
               <buildNumberPropertyName>commit</buildNumberPropertyName>
               <revisionOnScmFailure>unknown</revisionOnScmFailure>
-              <!-- Only its kind is looked at: the plugin asks the Git of this folder. -->
-              <scmConnectionUrl>scm:git:file://.</scmConnectionUrl>
             </configuration>
           </execution>
         </executions>

@@ -143,11 +143,10 @@ train_node_once() {
   [[ "${COFFER_BUILD:-}" == never || "${COFFER_TRAIN:-}" == false || -e "$root/node/target/trained" ]] || "$root/deploy/bin/prepare"
 }
 
-# The installed Maven, or else the checkout's wrapper, which fetches one at its first run.
+# The installed Maven if it is new enough, or else the checkout's wrapper, which fetches one at its first run.
 maven() {
   local jdk command=$root/mvnw
   jdk=$(find_build_jdk) || exit
-  ! command -v mvn > /dev/null || command=mvn
-  # The libraries of older versions of Maven would print warnings on this JDK.
-  JAVA_HOME=$jdk MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED ${MAVEN_OPTS:-}" "$command" "$@"
+  [[ "$(JAVA_HOME=$jdk mvn --version 2>&1)" != *"Apache Maven 3."[1-9][0-9].* ]] || command=mvn
+  JAVA_HOME=$jdk "$command" "$@"
 }

@@ -47,7 +47,7 @@
     <dependency>
       <groupId>org.testcontainers</groupId>
       <artifactId>testcontainers</artifactId>
-      <version>2.0.2</version>
+      <version>2.0.5</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How {@code deploy/bin/build.sh} runs Maven, in a checkout and with a path of their own. */
@@ -68,11 +69,18 @@ final class BuildScriptTest {
     return Files.readAllLines(folder.resolve("builds"));
   }
 
-  @Test
-  void theInstalledMavenBuilds() throws Exception {
-    script("path/mvn", "echo \"installed $JAVA_HOME\" $* >> builds");
+  @ParameterizedTest
+  @CsvSource({"3.10.0, installed", "3.9.16, wrapper"})
+  void theInstalledMavenBuildsIfItIsNewEnough(String version, String used) throws Exception {
+    script(
+        "path/mvn",
+        """
+        [[ $1 != --version ]] || { echo "Apache Maven %s"; exit; }
+        echo "installed $JAVA_HOME" $* >> builds\
+        """
+            .formatted(version));
     run(0, "build_node");
-    assertEquals(List.of("installed " + BUILD), builds());
+    assertEquals(List.of(used + " " + BUILD), builds());
   }
 
   @Test

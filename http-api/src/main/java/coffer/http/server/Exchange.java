@@ -106,7 +106,9 @@ final class Exchange {
                     : entity.drained(drains).thenApply(drained -> response))
         .thenApply(
             response -> {
-              var rendered = Responses.toPekko(abortable(response, connection), requestId);
+              var rendered =
+                  ZeroLength.addedTo(
+                      Responses.toPekko(abortable(response, connection), requestId), request);
               var sent =
                   outgoing
                       .map(all -> all.add(request, rendered, isFeed(response)))

@@ -18,7 +18,7 @@ import org.apache.pekko.stream.scaladsl.BidiFlow;
 
 /**
  * Pekko HTTP's server with {@link RequestLimits} between TLS and the HTTP parser. The public API
- * offers no hook there, so this class extends an internal one; tests pin it to Pekko HTTP 1.3.0.
+ * offers no hook there, so this class extends an internal one; tests pin it to Pekko HTTP 1.4.2.
  */
 final class LimitedHttp extends HttpExt {
   private static final Id ID = new Id();

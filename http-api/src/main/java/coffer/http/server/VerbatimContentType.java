@@ -8,7 +8,7 @@ import scala.collection.immutable.List$;
 /**
  * A content type that a response carries exactly as it was stored. Pekko HTTP's factories add a
  * slash to {@code foo} and refuse {@code image/*}. So this extends a class that is sealed for
- * Scala; a test pins it to Pekko HTTP 1.3.0.
+ * Scala; a test pins it to Pekko HTTP 1.4.2.
  */
 final class VerbatimContentType extends MediaType.Binary {
   private VerbatimContentType(String value) {

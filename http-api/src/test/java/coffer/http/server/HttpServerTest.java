@@ -52,7 +52,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests over real sockets that requests arrive unmodified. Pinned to Pekko HTTP 1.3.0. */
+/** Tests over real sockets that requests arrive unmodified. Pinned to Pekko HTTP 1.4.2. */
 class HttpServerTest {
   private static ActorSystem system;
 
@@ -543,6 +543,20 @@ class HttpServerTest {
     assertTrue(answer.contains("\r\nContent-Length: 12345\r\n"), answer);
     assertTrue(answer.contains("\r\nETag: \"x\"\r\n"), answer);
     assertTrue(answer.endsWith("\r\n\r\n"), answer);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"HEAD, 200, 1", "HEAD, 404, 1", "GET, 200, 1", "HEAD, 204, 0", "HEAD, 304, 0"})
+  void lengthOfZeroIsStatedOnce(String method, int status, int times) throws Exception {
+    for (var content :
+        List.of(
+            new S3Response.Empty(),
+            new S3Response.LengthOnly(0),
+            new S3Response.Whole(new byte[0]))) {
+      handler = request -> done(new S3Response(status, Map.of(), content));
+      var answer = exchange(method + " /b/k HTTP/1.1\r\n", "");
+      assertEquals(times, answer.lines().filter("Content-Length: 0"::equals).count(), answer);
+    }
   }
 
   @ParameterizedTest

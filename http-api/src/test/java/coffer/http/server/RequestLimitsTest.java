@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests of the limits for unauthenticated clients. Pinned to Pekko HTTP 1.3.0. */
+/** Tests of the limits for unauthenticated clients. Pinned to Pekko HTTP 1.4.2. */
 final class RequestLimitsTest {
   private static final Principal SIGNER = Principal.root("111111111111");
 

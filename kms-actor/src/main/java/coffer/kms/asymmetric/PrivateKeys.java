@@ -84,7 +84,7 @@ public final class PrivateKeys {
     var generator = new MLDSAKeyPairGenerator();
     generator.init(new MLDSAKeyGenerationParameters(random, parameters(spec)));
     var key = (MLDSAPrivateKeyParameters) privateKey(generator);
-    return encoded(key.getParametersWithFormat(MLDSAPrivateKeyParameters.SEED_ONLY));
+    return encoded(key.withPreferredFormat(MLDSAPrivateKeyParameters.SEED_ONLY));
   }
 
   private static MLDSAParameters parameters(KeySpec spec) {

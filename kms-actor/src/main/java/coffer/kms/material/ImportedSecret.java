@@ -137,7 +137,7 @@ public final class ImportedSecret {
     require(key.getParameters().getName().equalsIgnoreCase(spec.name().replace('_', '-')));
     require(key.getSeed() != null);
     return PrivateKeyInfoFactory.createPrivateKeyInfo(
-            key.getParametersWithFormat(MLDSAPrivateKeyParameters.SEED_ONLY))
+            key.withPreferredFormat(MLDSAPrivateKeyParameters.SEED_ONLY))
         .getEncoded();
   }
 

@@ -174,7 +174,7 @@ final class MemoryBlobStore implements BlobStore {
             });
       }
 
-      /** At most three segments, as at the end of a cell. */
+      // At most three segments, as at the end of a cell.
       @Override
       public int readCached(long from, byte[] into, int length) {
         if (from + length > cachedBytes || !blobs.containsKey(blobId)) {

@@ -45,7 +45,7 @@ final class FormHeaders {
 
   private FormHeaders() {}
 
-  /** Converts the fields; fails with InvalidArgument, or for tags like {@link TagSet#parse}. */
+  /** Converts the fields; fails with InvalidArgument, or for tags like {@link Tagging#parse}. */
   static Headers of(Form form, Headers request) {
     var headers = new LinkedHashMap<String, List<String>>();
     for (var name : OF_BROWSER) {
