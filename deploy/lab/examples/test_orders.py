@@ -9,6 +9,7 @@ import urllib.request
 
 import boto3
 import pytest
+from botocore.config import Config
 from botocore.exceptions import ClientError
 
 ENDPOINT = os.environ["AWS_ENDPOINT_URL"]
@@ -30,7 +31,8 @@ def inject():
 
 @pytest.fixture
 def s3():
-    return boto3.client("s3")
+    # The default of three attempts is too few while a third of the requests fail.
+    return boto3.client("s3", config=Config(retries={"mode": "standard", "total_max_attempts": 10}))
 
 
 def test_orders_survive_a_throttled_bucket(s3, inject):
