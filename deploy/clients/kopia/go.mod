@@ -1,6 +1,6 @@
 module coffer/clients/kopia
 
-go 1.25
+go 1.27
 
 tool github.com/kopia/kopia
 
