@@ -35,6 +35,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -165,6 +166,8 @@ final class AdminApiIT {
   }
 
   @Test
+  // Last, since its streams take all places for traces until the node notices that they are left.
+  @Order(Integer.MAX_VALUE)
   void streamsThatTheirClientsLeftMakeRoom() throws InterruptedException {
     try (var client = AdminCalls.port(node, AdminCalls.ROOT)) {
       long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();

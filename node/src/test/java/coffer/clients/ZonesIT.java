@@ -22,10 +22,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
@@ -41,7 +39,6 @@ import software.amazon.awssdk.services.s3.model.DataRedundancy;
 /** Three zones: one region to clients, each able to do without the others. */
 @StartsCluster
 @Timeout(300)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ZonesIT {
   private static StartedCluster cluster;
   private static List<S3Client> clients;
