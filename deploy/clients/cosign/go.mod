@@ -1,7 +1,7 @@
 module coffer/clients/cosign
 
-go 1.26
+go 1.27
 
 tool github.com/sigstore/cosign/v3/cmd/cosign
 
-require github.com/sigstore/cosign/v3 v3.1.1
+require github.com/sigstore/cosign/v3 v3.1.7
