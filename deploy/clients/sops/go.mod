@@ -1,6 +1,6 @@
 module coffer/clients/sops
 
-go 1.25
+go 1.27
 
 tool github.com/getsops/sops/v3/cmd/sops
 
