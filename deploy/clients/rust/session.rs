@@ -4,7 +4,6 @@ use aws_sdk_s3::presigning::PresigningConfig;
 use aws_sdk_s3::primitives::ByteStream;
 use aws_sdk_s3::types::*;
 use aws_sdk_s3::Client;
-use std::future::Future;
 use std::path::Path;
 use std::time::Duration;
 
