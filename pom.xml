@@ -34,6 +34,7 @@
     <awssdk.version>2.59.7</awssdk.version>
     <axe.version>4.11.3</axe.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <caffeine.version>3.3.1</caffeine.version>
     <correttocrypto.version>2.5.0</correttocrypto.version>
     <!-- Error Prone runs its default checks, except for these:
       AddressSelection: addresses are literals, which have one address
@@ -207,6 +208,11 @@
         <groupId>com.dynatrace.hash4j</groupId>
         <artifactId>hash4j</artifactId>
         <version>${hash4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.ben-manes.caffeine</groupId>
+        <artifactId>caffeine</artifactId>
+        <version>${caffeine.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.errorprone</groupId>

@@ -1,0 +1,5 @@
+/** Caches that are bounded by the memory of their entries. */
+@NullMarked
+package coffer.cache;
+
+import org.jspecify.annotations.NullMarked;
