@@ -1,45 +1,66 @@
 package coffer.policy;
 
-import java.util.concurrent.ConcurrentHashMap;
+import coffer.cache.Caches;
+import com.github.benmanes.caffeine.cache.Cache;
+import java.time.Duration;
 import java.util.function.Function;
 
 /**
- * A bounded cache of parsed policies and configurations by their text, since requests need them
- * often and they rarely change. It is cleared when it is full. Thread-safe.
+ * Parsed policies and configurations by their text, since requests need them often and they rarely
+ * change. All kinds of documents share one bound of bytes. Requests that need a new document at the
+ * same time wait for one of them to parse it. Thread-safe.
  */
 public final class ParsedDocuments<T> {
-  private final ConcurrentHashMap<String, T> parsed = new ConcurrentHashMap<>();
-  private final int max;
+  private static final int HEAP_DIVISOR = 32;
+
+  /** The objects that an element of XML or a value of JSON becomes, without its characters. */
+  private static final int TOKEN_BYTES = 80;
+
+  /** A document that was replaced must give way to its successor, however often it was used. */
+  private static final Duration IDLE_MAX = Duration.ofMinutes(1);
+
+  private static final Cache<Source, Object> PARSED =
+      Caches.<Source, Object>ofHeap(HEAP_DIVISOR, (source, _) -> bytes(source.text()))
+          .expireAfterAccess(IDLE_MAX)
+          .build();
+
+  private static final ParsedDocuments<PolicyDocument> POLICIES =
+      new ParsedDocuments<>(PolicyDocument::parse);
+
+  private record Source(ParsedDocuments<?> kind, String text) {}
+
   private final Function<String, T> parser;
 
   /**
-   * @param max how many documents it keeps
-   * @param parser its exceptions reach the caller, and are not cached
+   * @param parser its exceptions reach the caller, and are not cached. It must not use a {@code
+   *     ParsedDocuments} itself.
    */
-  public ParsedDocuments(int max, Function<String, T> parser) {
-    this.max = max;
+  public ParsedDocuments(Function<String, T> parser) {
     this.parser = parser;
   }
 
-  /** A cache of 256 documents. */
-  public ParsedDocuments(Function<String, T> parser) {
-    this(256, parser);
-  }
-
-  /** A cache of 1024 policies. */
+  /** The policies of all services, except for trust policies. */
   public static ParsedDocuments<PolicyDocument> policies() {
-    return new ParsedDocuments<>(1024, PolicyDocument::parse);
+    return POLICIES;
   }
 
+  @SuppressWarnings("unchecked") // Only this instance's parser makes the values of its sources.
   public T of(String text) {
-    var known = parsed.get(text);
-    if (known == null) {
-      if (parsed.size() >= max) {
-        parsed.clear();
+    return (T) PARSED.get(new Source(this, text), source -> parser.apply(source.text()));
+  }
+
+  /** An estimate of the memory of a text in JSON or XML together with what is parsed from it. */
+  public static long bytes(String text) {
+    long tokens = 0;
+    int characterBytes = 1;
+    for (int at = 0; at < text.length(); at++) {
+      char c = text.charAt(at);
+      if (c == '<' || c == ',' || c == '{' || c == ':') {
+        tokens++;
+      } else if (c > 0xFF) {
+        characterBytes = 2;
       }
-      known = parser.apply(text);
-      parsed.put(text, known);
     }
-    return known;
+    return 2L * characterBytes * text.length() + TOKEN_BYTES * tokens;
   }
 }

@@ -20,16 +20,13 @@ import java.util.Optional;
  * its groups, and its permissions boundary. Thread-safe.
  */
 public final class IamPrincipals {
-  private static final int PARSED_MAX = 16_384;
-
   /** Stands for a policy that this release cannot read: its Deny statements are unknown. */
   private static final PolicyDocument NOTHING =
       PolicyDocument.parse(
           "{\"Statement\": {\"Effect\": \"Deny\", \"Action\": \"*\", \"Resource\": \"*\"}}");
 
   private final IamDirectory directory;
-  private final ParsedDocuments<PolicyDocument> parsed =
-      new ParsedDocuments<>(PARSED_MAX, PolicyDocument::parse);
+  private final ParsedDocuments<PolicyDocument> parsed = ParsedDocuments.policies();
 
   public IamPrincipals(IamDirectory directory) {
     this.directory = directory;
