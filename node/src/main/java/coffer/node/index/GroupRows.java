@@ -159,14 +159,7 @@ public final class GroupRows {
   }
 
   private boolean hasBucketRow() {
-    var prefix = RowKeys.kind(RowKeys.BUCKET);
-    return rows.read(
-        view -> {
-          try (var cursor = view.cursor()) {
-            cursor.seek(prefix);
-            return cursor.on(prefix);
-          }
-        });
+    return rows.read(view -> view.hasAny(RowKeys.kind(RowKeys.BUCKET)));
   }
 
   /** The buckets, by name. */
@@ -357,7 +350,7 @@ public final class GroupRows {
     var prefix = Arrays.copyOf(blob.rowKey(), blob.rowKey().length - Integer.BYTES);
     return rows.read(
         view -> {
-          try (var cursor = view.cursor()) {
+          try (var cursor = view.cursor(prefix)) {
             cursor.seek(prefix);
             if (!cursor.on(blob.rowKey())) {
               return false;
@@ -406,18 +399,14 @@ public final class GroupRows {
 
     private List<T> page(IndexView view, byte[] from) {
       var page = new ArrayList<T>();
-      try (var cursor = view.cursor()) {
+      try (var cursor = view.cursorUpTo(end)) {
         cursor.seek(from);
-        for (int read = 0; read < PAGE_ROWS && within(cursor); cursor.next()) {
+        for (int read = 0; read < PAGE_ROWS && cursor.valid(); cursor.next()) {
           read += step.read(view, cursor, page);
         }
-        next = within(cursor) ? cursor.key() : null;
+        next = cursor.valid() ? cursor.key() : null;
       }
       return page;
-    }
-
-    private boolean within(RowCursor cursor) {
-      return cursor.valid() && Arrays.compareUnsigned(cursor.key(), end) < 0;
     }
   }
 }

@@ -92,17 +92,14 @@ public final class IndexBackup {
     return of(group)
         .read(
             view -> {
-              try (var cursor = view.cursor()) {
-                var buckets = RowKeys.kind(RowKeys.BUCKET);
-                cursor.seek(buckets);
-                var keys = RowKeys.kind(RowKeys.KEY_RING);
-                boolean none = !cursor.on(buckets);
+              var keys = RowKeys.kind(RowKeys.KEY_RING);
+              try (var cursor = view.cursor(keys)) {
                 cursor.seek(keys);
                 while (cursor.on(keys)
                     && WRITTEN_WHEN_IDLE.contains(RowKeys.nameIn(cursor.key()))) {
                   cursor.next();
                 }
-                return none && !cursor.on(keys);
+                return !cursor.on(keys) && !view.hasAny(RowKeys.kind(RowKeys.BUCKET));
               }
             });
   }

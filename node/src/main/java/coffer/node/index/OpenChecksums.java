@@ -98,7 +98,7 @@ public record OpenChecksums(String group, Snapshots rows) {
   public Optional<Bucket> bucketAfter(String name) {
     return rows.read(
         view -> {
-          try (var cursor = view.cursor()) {
+          try (var cursor = view.cursor(RowKeys.kind(RowKeys.BUCKET))) {
             cursor.seek(RowKeys.bucket(name + "\0"));
             return cursor.on(RowKeys.kind(RowKeys.BUCKET))
                 ? Optional.of(BucketCodec.decode(RowKeys.nameIn(cursor.key()), cursor.value()))
@@ -118,9 +118,9 @@ public record OpenChecksums(String group, Snapshots rows) {
     var found = new ArrayList<Finding>();
     long bytes = 0;
     int left = GroupRows.PAGE_ROWS;
-    try (var cursor = view.cursor()) {
-      for (byte kind : KINDS) {
-        var prefix = RowKeys.join(RowKeys.kind(kind), id(bucket));
+    for (byte kind : KINDS) {
+      var prefix = RowKeys.join(RowKeys.kind(kind), id(bucket));
+      try (var cursor = view.cursor(prefix)) {
         cursor.seek(Arrays.compareUnsigned(from, prefix) > 0 ? from : prefix);
         for (; cursor.on(prefix); cursor.next()) {
           if (left-- == 0) {
@@ -139,9 +139,9 @@ public record OpenChecksums(String group, Snapshots rows) {
 
   private static boolean isSealed(IndexView view, byte[] bucketId, long rowsMax) {
     long left = rowsMax;
-    try (var cursor = view.cursor()) {
-      for (byte kind : KINDS) {
-        var prefix = RowKeys.join(RowKeys.kind(kind), bucketId);
+    for (byte kind : KINDS) {
+      var prefix = RowKeys.join(RowKeys.kind(kind), bucketId);
+      try (var cursor = view.cursor(prefix)) {
         for (cursor.seek(prefix); cursor.on(prefix); cursor.next()) {
           if (left-- == 0 || isOpen(view, cursor.key(), cursor.value())) {
             return false;

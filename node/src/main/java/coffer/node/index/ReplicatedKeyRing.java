@@ -99,7 +99,7 @@ final class ReplicatedKeyRing implements KeyRing {
   private static RingRows load(IndexView view) {
     var loaded = RingRows.EMPTY;
     var prefix = RowKeys.kind(RowKeys.KEY_RING);
-    try (var cursor = view.cursor()) {
+    try (var cursor = view.cursor(prefix)) {
       for (cursor.seek(prefix); cursor.on(prefix); cursor.next()) {
         var key = cursor.key();
         loaded = loaded.with(key, KeyRingCodec.decode(key, cursor.value()));

@@ -63,7 +63,7 @@ final class VersionBlobsReaderTest {
     view.apply(new Decision<>(changes, true));
 
     var page = new ArrayList<VersionBlobs>();
-    try (var cursor = view.cursor()) {
+    try (var cursor = view.cursor(RowKeys.objects(BUCKET))) {
       cursor.seek(RowKeys.objects(BUCKET));
       new VersionBlobsReader(BUCKET, Assertions::fail).object(view, cursor, page);
     }

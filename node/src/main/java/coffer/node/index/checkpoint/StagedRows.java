@@ -72,7 +72,7 @@ final class StagedRows implements AutoCloseable {
 
   /** Returns the key after the page. */
   private static Optional<byte[]> verifyPage(IndexView view, byte[] from) {
-    try (var cursor = view.cursor()) {
+    try (var cursor = view.cursorUpTo(RowKeys.end())) {
       cursor.seek(from);
       for (int left = PAGE_ROWS; left > 0 && cursor.valid(); left--, cursor.next()) {
         cursor.value();

@@ -77,13 +77,12 @@ public final class AppliedHashes {
   }
 
   private List<HashedSpan> read(RocksDB rocks, long index, int limit) {
-    return RocksView.upTo(
-        END,
+    return RocksView.uncached(
         rocks,
         guard,
         view -> {
           var spans = new ArrayList<HashedSpan>();
-          try (var cursor = view.cursor()) {
+          try (var cursor = view.cursorUpTo(END)) {
             for (cursor.seek(HashedSpan.key(index));
                 spans.size() < limit && cursor.valid();
                 cursor.next()) {

@@ -100,7 +100,7 @@ final class BlobListWriter {
       // A list that was written without the key must not get codes along with the other rows.
       var stored =
           guard.wrote(rocks.get(Derivation.ofList()))
-              ? RocksView.upTo(ListEntry.prefix(), rocks, guard, this::stored)
+              ? RocksView.uncached(rocks, guard, this::stored)
               : Optional.<Edition>empty();
       if (stored.isPresent()) {
         edition = stored.get();
@@ -120,7 +120,7 @@ final class BlobListWriter {
     var found = new Edition();
     found.resumeAt = derived.resumeAt();
     found.share = view.get(StoredShare.key()).map(StoredShare::decode);
-    try (var cursor = view.cursor()) {
+    try (var cursor = view.cursorUpTo(ListEntry.prefix())) {
       for (cursor.seek(PartitionSummary.prefix()); cursor.valid(); cursor.next()) {
         found.summaries.set(
             PartitionSummary.partition(cursor.key()), PartitionSummary.decode(cursor.value()));
@@ -141,12 +141,11 @@ final class BlobListWriter {
 
   private boolean hasRows(RocksDB rocks) {
     try {
-      return RocksView.upTo(
-          END,
+      return RocksView.uncached(
           rocks,
           guard,
           view -> {
-            try (var cursor = view.cursor()) {
+            try (var cursor = view.cursorUpTo(END)) {
               cursor.seek(Derivation.ofList());
               return cursor.valid();
             }

@@ -158,7 +158,7 @@ public final class GroupBlobs {
 
   private Sums sum(int partition, StoredShare share) {
     for (int attempt = 1; ; attempt++) {
-      var sums = read(partition, view -> sums(view, partition, share::has));
+      var sums = read(view -> sums(view, partition, share::has));
       if (writes.maintain(
               UNWRITTEN, rocks -> list.store(rocks, partition, sums.all, share, sums.shared))
           || attempt == ATTEMPTS) {
@@ -171,7 +171,7 @@ public final class GroupBlobs {
   private static Sums sums(IndexView view, int partition, Predicate<String> shared) {
     var all = Digest.EMPTY;
     var part = Digest.EMPTY;
-    try (var cursor = view.cursor()) {
+    try (var cursor = view.cursor(ListEntry.prefix(partition))) {
       for (cursor.seek(ListEntry.prefix(partition)); cursor.valid(); cursor.next()) {
         var blobId = ListEntry.blobId(cursor.key());
         all = all.plus(Digest.of(blobId));
@@ -190,7 +190,6 @@ public final class GroupBlobs {
    */
   public List<Listed> page(int partition, Optional<String> after, int limit) {
     return read(
-        partition,
         view -> {
           if (after.isEmpty()) {
             sums(view, partition, blobId -> false);
@@ -202,7 +201,7 @@ public final class GroupBlobs {
   private static List<Listed> page(
       IndexView view, int partition, Optional<String> after, int limit) {
     var page = new ArrayList<Listed>();
-    try (var cursor = view.cursor()) {
+    try (var cursor = view.cursor(ListEntry.prefix(partition))) {
       cursor.seek(
           after
               .map(id -> RowKeys.join(ListEntry.key(partition, id), new byte[1]))
@@ -223,7 +222,6 @@ public final class GroupBlobs {
   public Optional<Cut<SplitDigest>> cut(
       int partition, Horizon horizon, Function<Listed, ListedBlob> listed) {
     return read(
-        partition,
         view -> {
           var summary = summary(view, partition);
           var codable = summary.of(StoredShare.CODABLE);
@@ -247,8 +245,7 @@ public final class GroupBlobs {
   }
 
   public Optional<ListEntry> find(String blobId) {
-    return read(
-        Partitions.of(blobId), view -> view.get(ListEntry.key(blobId)).map(ListEntry::decode));
+    return read(view -> view.get(ListEntry.key(blobId)).map(ListEntry::decode));
   }
 
   /**
@@ -301,11 +298,10 @@ public final class GroupBlobs {
     return audit.next(from);
   }
 
-  private <R> R read(int partition, Function<IndexView, R> reader) {
+  private <R> R read(Function<IndexView, R> reader) {
     var edition = whole();
     try (var use = database.use()) {
-      var end = RowKeys.prefixEnd(ListEntry.prefix(partition));
-      return of(edition, RocksView.upTo(end, use.rocks(), guard, reader));
+      return of(edition, RocksView.uncached(use.rocks(), guard, reader));
     } catch (RuntimeException failed) {
       if (!RowDamage.in(failed)) {
         throw failed;

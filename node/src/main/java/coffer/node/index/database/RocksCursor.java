@@ -2,11 +2,16 @@ package coffer.node.index.database;
 
 import coffer.node.index.row.RowCursor;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
+import org.rocksdb.Slice;
 
 /** A cursor over a RocksDB iterator. */
 final class RocksCursor implements RowCursor {
+  private final Slice end;
+  private final ReadOptions bounded;
   private final RocksIterator rows;
   private final RowGuard.Reading values;
 
@@ -15,8 +20,10 @@ final class RocksCursor implements RowCursor {
 
   private boolean valid;
 
-  RocksCursor(RocksIterator rows, RowGuard.Reading values) {
-    this.rows = rows;
+  RocksCursor(RocksDB rocks, ReadOptions reading, byte[] end, RowGuard.Reading values) {
+    this.end = new Slice(end);
+    this.bounded = new ReadOptions(reading).setIterateUpperBound(this.end);
+    this.rows = rocks.newIterator(bounded);
     this.values = values;
   }
 
@@ -69,5 +76,7 @@ final class RocksCursor implements RowCursor {
   @Override
   public void close() {
     rows.close();
+    bounded.close();
+    end.close();
   }
 }

@@ -7,7 +7,6 @@ import java.util.function.Function;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.Slice;
 
 /**
  * A view of a RocksDB snapshot, which the read options name.
@@ -15,16 +14,12 @@ import org.rocksdb.Slice;
  * @param values taken from the guard before the snapshot
  */
 record RocksView(RocksDB rocks, ReadOptions reading, RowGuard.Reading values) implements IndexView {
-  /**
-   * Reads a snapshot past the cache. Its cursors stop before {@code end}, and so never step over
-   * the deleted rows behind it.
-   */
-  static <R> R upTo(byte[] end, RocksDB rocks, RowGuard guard, Function<IndexView, R> reader) {
+  /** Reads a snapshot past the cache. */
+  static <R> R uncached(RocksDB rocks, RowGuard guard, Function<IndexView, R> reader) {
     var values = guard.reading();
     var snapshot = rocks.getSnapshot();
-    try (var bound = new Slice(end);
-        var reading = new ReadOptions()) {
-      reading.setSnapshot(snapshot).setFillCache(false).setIterateUpperBound(bound);
+    try (var reading = new ReadOptions()) {
+      reading.setSnapshot(snapshot).setFillCache(false);
       return reader.apply(new RocksView(rocks, reading, values));
     } finally {
       rocks.releaseSnapshot(snapshot);
@@ -42,7 +37,7 @@ record RocksView(RocksDB rocks, ReadOptions reading, RowGuard.Reading values) im
   }
 
   @Override
-  public RowCursor cursor() {
-    return new RocksCursor(rocks.newIterator(reading), values);
+  public RowCursor cursorUpTo(byte[] end) {
+    return new RocksCursor(rocks, reading, end, values);
   }
 }

@@ -161,8 +161,8 @@ final class RowAudit {
     writes.maintain(
         "cannot write the list of blobs",
         rocks -> {
-          if (RocksView.upTo(
-              END, rocks, guard, view -> isAbandoned(view, blobId, entry(view, blobId)))) {
+          if (RocksView.uncached(
+              rocks, guard, view -> isAbandoned(view, blobId, entry(view, blobId)))) {
             list.dropExtent(rocks, blobId);
           }
           return true;

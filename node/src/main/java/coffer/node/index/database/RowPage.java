@@ -26,13 +26,12 @@ record RowPage<T>(List<T> found, Optional<byte[]> next) {
       byte[] end,
       int rows,
       BiFunction<IndexView, RowCursor, Optional<T>> reader) {
-    return RocksView.upTo(
-        end,
+    return RocksView.uncached(
         rocks,
         guard,
         view -> {
           var found = new ArrayList<T>();
-          try (var cursor = view.cursor()) {
+          try (var cursor = view.cursorUpTo(end)) {
             cursor.seek(from);
             for (int left = rows; left > 0 && cursor.valid(); left--) {
               reader.apply(view, cursor).ifPresent(found::add);

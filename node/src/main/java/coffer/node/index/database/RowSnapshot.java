@@ -61,7 +61,7 @@ public final class RowSnapshot {
     out.writeByte(VERSION);
     out.writeLong(position.term());
     out.writeLong(position.index());
-    try (var cursor = view.cursor()) {
+    try (var cursor = view.cursorUpTo(RowKeys.end())) {
       for (cursor.seek(RowKeys.kind(RowKeys.BUCKET)); cursor.valid(); cursor.next()) {
         var key = cursor.key();
         var value = cursor.value();

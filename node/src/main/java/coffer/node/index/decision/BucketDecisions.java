@@ -62,8 +62,7 @@ final class BucketDecisions {
   }
 
   private static boolean hasObjects(IndexView view, Bucket bucket) {
-    return anyUnder(view, RowKeys.objects(bucket.id()))
-        || anyUnder(view, RowKeys.versions(bucket.id()));
+    return view.hasAny(RowKeys.objects(bucket.id())) || view.hasAny(RowKeys.versions(bucket.id()));
   }
 
   static Decision<Optional<Bucket>> create(IndexView view, Bucket bucket) {
@@ -76,7 +75,7 @@ final class BucketDecisions {
 
   /** False if the zone cannot be closed, since it has a bucket. */
   static Decision<Boolean> closeZone(IndexView view, boolean closed) {
-    if (closed && anyUnder(view, RowKeys.kind(RowKeys.BUCKET))) {
+    if (closed && view.hasAny(RowKeys.kind(RowKeys.BUCKET))) {
       return Decision.unchanged(false);
     }
     var key = RowKeys.closedZone();
@@ -121,7 +120,7 @@ final class BucketDecisions {
     var changes = new RowChanges().delete(RowKeys.bucket(bucket.name()));
     switch (bucket.kind()) {
       case DIRECTORY -> {
-        if (anyUnder(view, RowKeys.uploads(bucket.id()))) {
+        if (view.hasAny(RowKeys.uploads(bucket.id()))) {
           throw new StoreException(Failure.BUCKET_NOT_EMPTY);
         }
       }
@@ -141,7 +140,7 @@ final class BucketDecisions {
 
   private static void abortAll(IndexView view, Bucket bucket, RowChanges changes, Instant now) {
     var prefix = RowKeys.uploads(bucket.id());
-    try (var cursor = view.cursor()) {
+    try (var cursor = view.cursor(prefix)) {
       for (cursor.seek(prefix); cursor.on(prefix); cursor.next()) {
         var name = RowKeys.uploadName(cursor.key());
         var key = new String(name.key(), StandardCharsets.UTF_8);
@@ -167,7 +166,7 @@ final class BucketDecisions {
   static List<Bucket> list(IndexView view, String account, String after, int limit) {
     var found = new ArrayList<Bucket>();
     var prefix = RowKeys.kind(RowKeys.BUCKET);
-    try (var cursor = view.cursor()) {
+    try (var cursor = view.cursor(prefix)) {
       cursor.seek(after.isEmpty() ? prefix : RowKeys.join(RowKeys.bucket(after), new byte[1]));
       for (; found.size() < limit && cursor.on(prefix); cursor.next()) {
         var key = cursor.key();
@@ -184,13 +183,6 @@ final class BucketDecisions {
 
   private static RowChanges store(Bucket bucket) {
     return new RowChanges().put(RowKeys.bucket(bucket.name()), BucketCodec.encode(bucket));
-  }
-
-  private static boolean anyUnder(IndexView view, byte[] prefix) {
-    try (var cursor = view.cursor()) {
-      cursor.seek(prefix);
-      return cursor.on(prefix);
-    }
   }
 
   @SuppressWarnings("NullAway") // Void has no other value

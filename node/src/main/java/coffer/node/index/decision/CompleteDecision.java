@@ -376,7 +376,7 @@ final class CompleteDecision {
     var listed = new HashSet<Integer>();
     complete.parts().forEach(part -> listed.add(part.number()));
     var prefix = RowKeys.extents(complete.bucket().id(), group);
-    try (var cursor = view.cursor()) {
+    try (var cursor = view.cursor(prefix)) {
       for (cursor.seek(prefix); cursor.on(prefix); cursor.next()) {
         if (!listed.contains(RowKeys.extentNumber(cursor.key()))) {
           GarbageDecisions.drop(changes, cursor.key(), cursor.value(), now);

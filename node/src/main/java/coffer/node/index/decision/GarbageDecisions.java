@@ -61,7 +61,7 @@ public final class GarbageDecisions {
   static List<Garbage> oldest(IndexView view, Instant from, int limit) {
     var found = new ArrayList<Garbage>();
     var prefix = RowKeys.kind(RowKeys.GARBAGE);
-    try (var cursor = view.cursor()) {
+    try (var cursor = view.cursor(prefix)) {
       cursor.seek(RowKeys.join(prefix, RowKeys.u64(from.toEpochMilli())));
       for (; found.size() < limit && cursor.on(prefix); cursor.next()) {
         var key = cursor.key();
@@ -93,8 +93,8 @@ public final class GarbageDecisions {
    * those of a blob that became garbage in the entry that added it.
    */
   public static void forEachLiveBlob(IndexView view, Consumer<String> seen) {
-    try (var cursor = view.cursor()) {
-      var extents = RowKeys.kind(RowKeys.EXTENT);
+    var extents = RowKeys.kind(RowKeys.EXTENT);
+    try (var cursor = view.cursor(extents)) {
       for (cursor.seek(extents); cursor.on(extents); cursor.next()) {
         ExtentCodec.blobId(cursor.value()).ifPresent(seen);
       }
@@ -140,7 +140,7 @@ public final class GarbageDecisions {
   public static Decision<Void> expired(IndexView view, Instant from, Instant now, int limit) {
     var changes = new RowChanges();
     var prefix = RowKeys.kind(RowKeys.EXPIRY);
-    try (var cursor = view.cursor()) {
+    try (var cursor = view.cursor(prefix)) {
       cursor.seek(RowKeys.join(prefix, RowKeys.u64(from.toEpochMilli())));
       for (var left = limit; left > 0 && cursor.on(prefix); left--) {
         var key = cursor.key();

@@ -26,7 +26,7 @@ final class JobDecisions {
     var within = RowKeys.job(prefix);
     var next = RowKeys.join(RowKeys.job(after), new byte[1]);
     var rows = new ArrayList<Row>();
-    try (var cursor = view.cursor()) {
+    try (var cursor = view.cursor(within)) {
       long bytes = 0;
       cursor.seek(Arrays.compareUnsigned(next, within) > 0 ? next : within);
       while (cursor.on(within)) {

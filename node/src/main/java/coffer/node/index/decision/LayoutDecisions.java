@@ -28,7 +28,7 @@ public final class LayoutDecisions {
   public static StoredLayouts stored(IndexView view) {
     var rows = StoredLayouts.NONE;
     var prefix = LayoutCodec.prefix();
-    try (var cursor = view.cursor()) {
+    try (var cursor = view.cursor(prefix)) {
       for (cursor.seek(prefix); cursor.on(prefix); cursor.next()) {
         rows = LayoutCodec.apply(rows, cursor.key(), Optional.of(cursor.value()));
       }

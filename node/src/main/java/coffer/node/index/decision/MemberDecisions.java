@@ -34,7 +34,7 @@ public final class MemberDecisions {
   public static List<Member> all(IndexView view) {
     var members = new ArrayList<Member>();
     var prefix = RowKeys.kind(RowKeys.MEMBER);
-    try (var cursor = view.cursor()) {
+    try (var cursor = view.cursor(prefix)) {
       for (cursor.seek(prefix); cursor.on(prefix); cursor.next()) {
         members.add(MemberCodec.decode(cursor.key(), cursor.value()));
       }

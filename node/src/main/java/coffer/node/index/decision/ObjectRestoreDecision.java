@@ -170,7 +170,7 @@ final class ObjectRestoreDecision {
     int found = extentsOf(row).size();
     if (found < row.extents()) {
       var prefix = RowKeys.extents(bucket.id(), row.group());
-      try (var cursor = view.cursor()) {
+      try (var cursor = view.cursor(prefix)) {
         for (cursor.seek(prefix); cursor.on(prefix); cursor.next()) {
           found++;
         }

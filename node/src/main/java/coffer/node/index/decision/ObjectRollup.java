@@ -6,7 +6,7 @@ import coffer.node.index.row.RowKeys;
 /** A rollup of a bucket's objects: the name is the rest of the row's key. */
 final class ObjectRollup extends Rollup {
   ObjectRollup(IndexView view, String bucketId, byte[] prefix, byte[] delimiter) {
-    super(view.cursor(), RowKeys.objects(bucketId), prefix, delimiter);
+    super(view, RowKeys.objects(bucketId), prefix, delimiter);
   }
 
   @Override

@@ -79,7 +79,7 @@ final class OtherChecksums {
   /** Deletes the rows of an upload that ends. */
   static void drop(IndexView view, RowChanges changes, String bucketId, String group) {
     var prefix = prefix(bucketId, group);
-    try (var cursor = view.cursor()) {
+    try (var cursor = view.cursor(prefix)) {
       for (cursor.seek(prefix); cursor.on(prefix); cursor.next()) {
         changes.delete(cursor.key());
       }

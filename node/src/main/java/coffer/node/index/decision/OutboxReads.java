@@ -8,7 +8,6 @@ import coffer.node.index.row.OutboxRow;
 import coffer.store.event.Entry;
 import coffer.store.event.Outboxes;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -34,7 +33,7 @@ public final class OutboxReads {
   public static List<OutboxRow> rows(IndexView view) {
     var rows = new ArrayList<OutboxRow>();
     var prefix = OutboxRow.key("");
-    try (var cursor = view.cursor()) {
+    try (var cursor = view.cursor(prefix)) {
       for (cursor.seek(prefix); cursor.on(prefix); cursor.next()) {
         rows.add(OutboxRow.decode(OutboxRow.nameIn(cursor.key()), cursor.value()));
       }
@@ -79,7 +78,7 @@ public final class OutboxReads {
     var rows = new ArrayList<IndexReply.OutboxSums>();
     var prefix = OutboxRow.key("");
     int limit = Math.min(call.limit(), Outboxes.BATCH_MAX);
-    try (var cursor = view.cursor()) {
+    try (var cursor = view.cursor(prefix)) {
       cursor.seek(OutboxRow.key(call.from()));
       for (; rows.size() < limit && cursor.on(prefix); cursor.next()) {
         rows.add(new IndexReply.OutboxSums(OutboxRow.nameIn(cursor.key()), cursor.value()));
@@ -91,10 +90,9 @@ public final class OutboxReads {
   /** Visits the entries from a sequence on, for as long as the visitor returns true. */
   public static void visit(IndexView view, String outbox, long from, Predicate<Stored> visitor) {
     var fence = OutboxRow.fence(outbox);
-    try (var cursor = view.cursor()) {
+    try (var cursor = view.cursorUpTo(fence)) {
       cursor.seek(OutboxRow.entry(outbox, from));
       while (cursor.valid()
-          && Arrays.compareUnsigned(cursor.key(), fence) < 0
           && visitor.test(Stored.of(OutboxRow.sequenceIn(cursor.key()), cursor.value()))) {
         cursor.next();
       }

@@ -1,5 +1,6 @@
 package coffer.node.index.decision;
 
+import coffer.node.index.row.IndexView;
 import coffer.node.index.row.RowCursor;
 import coffer.node.index.row.RowKeys;
 import java.util.Arrays;
@@ -13,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 abstract sealed class Rollup implements AutoCloseable
     permits ObjectRollup, UploadRollup, VersionRollup {
-  private final RowCursor cursor;
+  private final IndexView view;
+  private @Nullable RowCursor cursor;
   private final byte[] rows;
   private final byte[] prefix;
   private final byte[] delimiter;
@@ -24,8 +26,8 @@ abstract sealed class Rollup implements AutoCloseable
    * @param rows the key prefix of the rows
    * @param delimiter empty for none
    */
-  Rollup(RowCursor cursor, byte[] rows, byte[] prefix, byte[] delimiter) {
-    this.cursor = cursor;
+  Rollup(IndexView view, byte[] rows, byte[] prefix, byte[] delimiter) {
+    this.view = view;
     this.rows = rows;
     this.prefix = prefix;
     this.delimiter = delimiter;
@@ -43,13 +45,13 @@ abstract sealed class Rollup implements AutoCloseable
    */
   final void start(byte[] after) {
     if (after.length == 0 || Arrays.compareUnsigned(after, prefix) < 0) {
-      cursor.seek(RowKeys.join(rows, seekBytes(prefix)));
+      cursor().seek(RowKeys.join(rows, seekBytes(prefix)));
     } else {
       var end = commonEnd(after);
       if (RowKeys.startsWith(after, prefix) && end > 0) {
         seekPast(Arrays.copyOf(after, end));
       } else {
-        cursor.seek(RowKeys.join(rows, seekBytes(after)));
+        cursor().seek(RowKeys.join(rows, seekBytes(after)));
       }
     }
     read();
@@ -57,7 +59,7 @@ abstract sealed class Rollup implements AutoCloseable
 
   /** Moves to the first name at or after a row, to skip the rows of a key at once. */
   final void seek(byte[] row) {
-    cursor.seek(row);
+    cursor().seek(row);
     read();
   }
 
@@ -78,22 +80,28 @@ abstract sealed class Rollup implements AutoCloseable
     return common;
   }
 
+  /** Opens it at the first use. It ends with the names that have the prefix. */
   final RowCursor cursor() {
-    return cursor;
+    var open = cursor;
+    if (open == null) {
+      open = view.cursor(RowKeys.join(rows, prefixBytes(prefix)));
+      cursor = open;
+    }
+    return open;
   }
 
   final void next() {
     if (common) {
       seekPast(name());
     } else {
-      cursor.next();
+      cursor().next();
     }
     read();
   }
 
   private void seekPast(byte[] commonPrefix) {
     // Unescaped prefixes end with the delimiter; escaped ones sort alike.
-    cursor.seek(RowKeys.prefixEnd(RowKeys.join(rows, prefixBytes(commonPrefix))));
+    cursor().seek(RowKeys.prefixEnd(RowKeys.join(rows, prefixBytes(commonPrefix))));
   }
 
   /** Encodes a common prefix, without the key prefix of the rows. */
@@ -101,16 +109,16 @@ abstract sealed class Rollup implements AutoCloseable
 
   private void read() {
     name = null;
-    if (!cursor.on(rows)) {
+    if (!cursor().on(rows)) {
       return;
     }
-    var here = nameOf(cursor.key());
+    var here = nameOf(cursor().key());
     if (RowKeys.startsWith(here, prefix)) {
       var end = commonEnd(here);
       common = end > 0;
       name = common ? Arrays.copyOf(here, end) : here;
       if (common) {
-        cursor.verify();
+        cursor().verify();
       }
     }
   }
@@ -130,6 +138,8 @@ abstract sealed class Rollup implements AutoCloseable
 
   @Override
   public final void close() {
-    cursor.close();
+    if (cursor != null) {
+      cursor.close();
+    }
   }
 }

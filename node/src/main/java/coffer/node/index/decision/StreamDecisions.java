@@ -98,7 +98,7 @@ final class StreamDecisions {
               stored.orElseThrow(() -> new CorruptRowException("an object with missing extents"))));
     } else {
       var prefix = RowKeys.extents(bucket.id(), row.group());
-      try (var cursor = view.cursor()) {
+      try (var cursor = view.cursor(prefix)) {
         cursor.seek(RowKeys.extent(bucket.id(), row.group(), afterNumber + 1));
         long bytes = 0;
         while (cursor.on(prefix) && extents.size() < streamsMax && bytes < bytesMax) {
@@ -241,7 +241,7 @@ final class StreamDecisions {
       return true;
     }
     var prefix = RowKeys.extents(bucket.id(), row.group());
-    try (var cursor = view.cursor()) {
+    try (var cursor = view.cursor(prefix)) {
       for (cursor.seek(prefix); cursor.on(prefix); cursor.next()) {
         var extent = row.decode(cursor.value());
         if (NewStreams.blocksChange(extent, row.sealedKey(), streams.sealedKey())

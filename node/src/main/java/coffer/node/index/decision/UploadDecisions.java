@@ -98,7 +98,7 @@ final class UploadDecisions {
     var group = RowKeys.uploadGroup(upload.key(), upload.uploadId());
     var prefix = RowKeys.extents(bucket.id(), group);
     var parts = new ArrayList<Uploads.Part>();
-    try (var cursor = view.cursor()) {
+    try (var cursor = view.cursor(prefix)) {
       cursor.seek(RowKeys.extent(bucket.id(), group, Math.max(afterNumber, 0) + 1));
       for (; parts.size() <= limit && cursor.on(prefix); cursor.next()) {
         var part = decodePart(record, cursor.value());

@@ -6,7 +6,7 @@ import coffer.node.index.row.RowKeys;
 /** A rollup of a bucket's uploads: the name is the escaped key; one key may occur several times. */
 final class UploadRollup extends Rollup {
   UploadRollup(IndexView view, String bucketId, byte[] prefix, byte[] delimiter) {
-    super(view.cursor(), RowKeys.uploads(bucketId), prefix, delimiter);
+    super(view, RowKeys.uploads(bucketId), prefix, delimiter);
   }
 
   @Override

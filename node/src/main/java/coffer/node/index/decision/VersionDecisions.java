@@ -131,7 +131,7 @@ final class VersionDecisions {
    */
   static Optional<VersionRow> newestBelow(IndexView view, Bucket bucket, String key, long order) {
     var prefix = RowKeys.versions(bucket.id(), key);
-    try (var cursor = view.cursor()) {
+    try (var cursor = view.cursor(prefix)) {
       cursor.seek(RowKeys.version(bucket.id(), key, order - 1));
       return cursor.on(prefix)
           ? Optional.of(VersionRow.decode(key, cursor.value()))

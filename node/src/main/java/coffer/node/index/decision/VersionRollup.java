@@ -6,7 +6,7 @@ import coffer.node.index.row.RowKeys;
 /** A rollup of a bucket's older versions and delete markers; one key may occur several times. */
 final class VersionRollup extends Rollup {
   VersionRollup(IndexView view, String bucketId, byte[] prefix, byte[] delimiter) {
-    super(view.cursor(), RowKeys.versions(bucketId), prefix, delimiter);
+    super(view, RowKeys.versions(bucketId), prefix, delimiter);
   }
 
   @Override

@@ -5,6 +5,7 @@ import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowCursor;
 import java.util.Arrays;
 import java.util.Map.Entry;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -29,18 +30,20 @@ final class BatchOverlay {
       }
 
       @Override
-      public RowCursor cursor() {
-        return new Merged(applied.cursor());
+      public RowCursor cursorUpTo(byte[] end) {
+        return new Merged(applied.cursorUpTo(end), rows.headMap(end, false));
       }
     };
   }
 
   /** A merge of both in key order, where a pending row precedes the applied one of the same key. */
-  private final class Merged implements RowCursor {
+  private static final class Merged implements RowCursor {
     private final RowCursor below;
+    private final NavigableMap<byte[], Optional<byte[]>> rows;
     private @Nullable Entry<byte[], Optional<byte[]>> above;
 
-    Merged(RowCursor below) {
+    Merged(RowCursor below, NavigableMap<byte[], Optional<byte[]>> rows) {
+      this.rows = rows;
       this.below = below;
     }
 

@@ -54,7 +54,7 @@ final class RecentCalls {
   void load(IndexView view, long leading) {
     forget();
     var prefix = RowKeys.kind(RowKeys.CALLS);
-    try (var cursor = view.cursor()) {
+    try (var cursor = view.cursor(prefix)) {
       for (cursor.seek(prefix); cursor.on(prefix); cursor.next()) {
         decode(cursor.value()).forEach(this::add);
       }
@@ -114,7 +114,7 @@ final class RecentCalls {
       IndexView view, Instant from, Instant oldest, Instant newest, int limit) {
     var changes = new RowChanges();
     var prefix = RowKeys.kind(RowKeys.CALLS);
-    try (var cursor = view.cursor()) {
+    try (var cursor = view.cursor(prefix)) {
       cursor.seek(RowKeys.calls(from, new byte[0]));
       for (var left = limit; left > 0 && cursor.on(prefix); left--) {
         var key = cursor.key();

@@ -14,7 +14,7 @@ public final class StoredAnswers {
 
   public static boolean anyMatch(IndexView view, Predicate<IndexReply> matches) {
     var prefix = RowKeys.kind(RowKeys.CALLS);
-    try (var cursor = view.cursor()) {
+    try (var cursor = view.cursor(prefix)) {
       for (cursor.seek(prefix); cursor.on(prefix); cursor.next()) {
         if (RecentCalls.decode(cursor.value()).values().stream()
             .anyMatch(answer -> matches.test(IndexCodec.decodeReply(answer)))) {

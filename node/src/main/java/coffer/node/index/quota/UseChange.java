@@ -86,7 +86,7 @@ record UseChange(QuotaUse total, long markers) {
     }
     long bytes = 0;
     var parts = CountedUpload.parts(row.getKey());
-    try (var cursor = before.cursor()) {
+    try (var cursor = before.cursor(parts)) {
       for (cursor.seek(parts); cursor.on(parts); cursor.next()) {
         bytes += CountedUpload.partBytes(cursor.value());
       }

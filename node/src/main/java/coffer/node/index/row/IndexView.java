@@ -9,13 +9,30 @@ public interface IndexView {
 
   Optional<byte[]> get(byte[] key);
 
-  /** Opens a cursor over all rows; the caller closes it. */
-  RowCursor cursor();
+  /**
+   * Opens a cursor over the rows whose keys are less than {@code end}; the caller closes it. There
+   * is none without an end: in search of the next row, the database steps over every deleted one,
+   * also over those of other keys and buckets.
+   */
+  RowCursor cursorUpTo(byte[] end);
+
+  /** Opens a cursor that ends with the rows that have a prefix; the caller closes it. */
+  default RowCursor cursor(byte[] prefix) {
+    return cursorUpTo(RowKeys.prefixEnd(prefix));
+  }
+
+  /** Whether a row has the prefix. */
+  default boolean hasAny(byte[] prefix) {
+    try (var cursor = cursor(prefix)) {
+      cursor.seek(prefix);
+      return cursor.valid();
+    }
+  }
 
   /** Visits keys and values of the rows with a prefix, and returns their number. */
   default int forEach(byte[] prefix, BiConsumer<byte[], byte[]> visitor) {
     int count = 0;
-    try (var cursor = cursor()) {
+    try (var cursor = cursor(prefix)) {
       for (cursor.seek(prefix); cursor.on(prefix); cursor.next()) {
         visitor.accept(cursor.key(), cursor.value());
         count++;
@@ -34,8 +51,8 @@ public interface IndexView {
       }
 
       @Override
-      public RowCursor cursor() {
-        return below.cursor();
+      public RowCursor cursorUpTo(byte[] end) {
+        return below.cursorUpTo(end);
       }
     };
   }

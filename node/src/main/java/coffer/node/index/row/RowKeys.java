@@ -119,6 +119,11 @@ public final class RowKeys {
     return new byte[] {kind};
   }
 
+  /** A key after those of all rows. */
+  public static byte[] end() {
+    return new byte[] {(byte) 0xff};
+  }
+
   /** The key of a bucket's row. */
   public static byte[] bucket(String name) {
     return join(kind(BUCKET), utf8(name));

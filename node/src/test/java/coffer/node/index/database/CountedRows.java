@@ -42,7 +42,7 @@ final class CountedRows implements IndexView {
   }
 
   @Override
-  public RowCursor cursor() {
+  public RowCursor cursorUpTo(byte[] end) {
     throw new UnsupportedOperationException();
   }
 }

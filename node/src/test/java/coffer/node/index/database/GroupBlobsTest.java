@@ -241,7 +241,7 @@ final class GroupBlobsTest {
       var next =
           group.rows.read(
               view -> {
-                try (var cursor = view.cursor()) {
+                try (var cursor = view.cursorUpTo(RowKeys.end())) {
                   cursor.seek(PartitionSummary.prefix());
                   return cursor.key();
                 }

@@ -136,7 +136,7 @@ final class ListedRows implements AutoCloseable {
     return rows.read(
         view -> {
           var all = new TreeMap<String, Boolean>();
-          try (var cursor = view.cursor()) {
+          try (var cursor = view.cursorUpTo(RowKeys.end())) {
             for (cursor.seek(BlobMention.first()); cursor.valid(); cursor.next()) {
               BlobMention.in(cursor.key(), cursor.value())
                   .ifPresent(

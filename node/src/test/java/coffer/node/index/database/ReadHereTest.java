@@ -24,7 +24,7 @@ final class ReadHereTest {
       view -> view.get(KEY).map(value -> value.length).orElse(0);
   private static final Function<IndexView, Boolean> SEEK =
       view -> {
-        try (var cursor = view.cursor()) {
+        try (var cursor = view.cursor(KEY)) {
           cursor.seek(KEY);
           return cursor.on(KEY);
         }

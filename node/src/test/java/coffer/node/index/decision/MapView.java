@@ -59,8 +59,8 @@ public final class MapView implements IndexView {
   }
 
   @Override
-  public RowCursor cursor() {
-    var cursor = new MapCursor(rows);
+  public RowCursor cursorUpTo(byte[] end) {
+    var cursor = new MapCursor(rows.headMap(end, false));
     return new RowCursor() {
       @Override
       public void seek(byte[] key) {

@@ -34,7 +34,9 @@ final class BatchOverlayTest {
     for (var key = 0; key < 64; key++) {
       var bytes = new byte[] {(byte) key};
       assertArrayEquals(model.get(bytes), view.get(bytes).orElse(null));
-      assertEquals(rows(new MapCursor(model), bytes), rows(view.cursor(), bytes));
+      var end = new byte[] {(byte) (key + random.nextInt(64))};
+      assertEquals(
+          rows(new MapCursor(model.headMap(end, false)), bytes), rows(view.cursorUpTo(end), bytes));
     }
   }
 

@@ -112,7 +112,7 @@ final class QuotaCheckTest {
   /** Every stored byte is in one extent, whatever that belongs to. */
   private static QuotaUse scanned(IndexView view) {
     var sum = QuotaUse.NONE;
-    try (var cursor = view.cursor()) {
+    try (var cursor = view.cursorUpTo(RowKeys.end())) {
       for (cursor.seek(RowKeys.kind(RowKeys.OBJECT)); cursor.valid(); cursor.next()) {
         byte kind = cursor.key()[0];
         if (kind == RowKeys.EXTENT) {

@@ -113,7 +113,7 @@ final class SampleGroup implements AutoCloseable {
     return rows.read(
         view -> {
           var found = new TreeMap<String, String>();
-          try (var cursor = view.cursor()) {
+          try (var cursor = view.cursor(RowKeys.kind(kind))) {
             for (cursor.seek(RowKeys.kind(kind)); cursor.on(RowKeys.kind(kind)); cursor.next()) {
               found.putIfAbsent(
                   RowName.of(cursor.key()).name(), new String(cursor.value(), ISO_8859_1));
