@@ -150,6 +150,7 @@ public enum S3Error {
       400,
       "You are attempting to create a new configuration but have already reached the limit of"
           + " configurations."),
+  TooManyBuckets(400, Failure.TOO_MANY_BUCKETS.message()),
   TooManyParts(400, Failure.TOO_MANY_PARTS.message()),
   TooManyRequestsException(400, "The account has too many jobs."),
   TooManyTagsException(400, "A job cannot have more than 50 tags."),

@@ -74,6 +74,7 @@ public final class S3Errors {
       case PART_TOO_SMALL -> S3Error.EntityTooSmall;
       case OBJECT_TOO_LARGE -> S3Error.EntityTooLarge;
       case QUOTA_EXCEEDED -> S3Error.QuotaExceeded;
+      case TOO_MANY_BUCKETS -> S3Error.TooManyBuckets;
       case TOO_MANY_PARTS -> S3Error.TooManyParts;
       case INVALID_BUCKET_NAME -> S3Error.InvalidBucketName;
       case INVALID_RETENTION_PERIOD -> S3Error.InvalidRetentionPeriod;

@@ -28,6 +28,7 @@ public record Bucket(
     Instant created,
     BucketConfiguration configuration,
     long version) {
+  private static final int SMALL_LENGTH_MAX = 2048;
 
   /** {@code arn:aws:s3express:region:account:bucket/name} or {@code arn:aws:s3:::name}. */
   public String arn() {
@@ -68,6 +69,26 @@ public record Bucket(
   /** A configuration that few buckets have, as text, mostly XML. */
   public Optional<String> document(String subresource) {
     return Optional.ofNullable(configuration.documents().get(subresource));
+  }
+
+  /**
+   * The bucket without its tags and with an empty text for each document, so that it is small
+   * whatever its owner has stored. It shows which documents there are, and serves to name the
+   * bucket in calls about objects. It must never be stored, nor decide on a permission.
+   */
+  public Bucket outline() {
+    var outline = configuration.outline();
+    return outline.equals(configuration) ? this : with(outline);
+  }
+
+  /** The number of characters that an {@link #outline} leaves out. */
+  public long documentLength() {
+    return configuration.documentLength();
+  }
+
+  /** Whether its documents are so long that it matters how often they are copied or kept. */
+  public boolean isLarge() {
+    return documentLength() > SMALL_LENGTH_MAX;
   }
 
   public Bucket withEncryption(BucketEncryption changed) {

@@ -61,6 +61,34 @@ public record BucketConfiguration(
         Map.of());
   }
 
+  /** See {@link Bucket#outline}. */
+  BucketConfiguration outline() {
+    var names = new HashMap<>(documents);
+    names.replaceAll((_, _) -> "");
+    return new BucketConfiguration(
+        encryption,
+        policy.map(_ -> ""),
+        lifecycle.map(_ -> ""),
+        versioning,
+        Map.of(),
+        publicAccessBlock,
+        cors.map(_ -> ""),
+        names);
+  }
+
+  /** See {@link Bucket#documentLength}. */
+  long documentLength() {
+    long length =
+        policy.orElse("").length() + lifecycle.orElse("").length() + cors.orElse("").length();
+    for (var document : documents.values()) {
+      length += document.length();
+    }
+    for (var tag : tags.entrySet()) {
+      length += tag.getKey().length() + tag.getValue().length();
+    }
+    return length;
+  }
+
   /** Whether new objects are never erasure-coded. */
   public boolean keepsCopies() {
     return COPIES.equals(tags.get(REDUNDANCY_TAG));

@@ -10,6 +10,8 @@ import java.util.concurrent.CompletionStage;
  * coffer.store.StoreException}.
  */
 public interface Buckets {
+  /** In place of an account, for a listing of the buckets of all. */
+  String ANY_ACCOUNT = "*";
 
   /** Finds a bucket. The result includes all changes that have been acknowledged to any client. */
   CompletionStage<Optional<Bucket>> find(String name);
@@ -38,8 +40,8 @@ public interface Buckets {
   CompletionStage<Void> delete(Bucket bucket);
 
   /**
-   * Lists a page of the account's buckets of one type, sorted by name. Leaves out those of a zone
-   * that does not answer.
+   * Lists a page of {@link Bucket#outline outlines} of the account's buckets of one type, sorted by
+   * name. Leaves out those of a zone that does not answer.
    *
    * @param after return names greater than this one; empty to start from the beginning
    * @param limit maximum number of buckets, 1 to 10,000

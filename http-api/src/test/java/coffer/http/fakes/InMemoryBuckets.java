@@ -85,8 +85,10 @@ public final class InMemoryBuckets implements Buckets {
       BucketKind kind, String account, String after, int limit) {
     return CompletableFuture.completedFuture(
         buckets.tailMap(after, false).values().stream()
-            .filter(bucket -> bucket.kind() == kind && bucket.account().equals(account))
+            .filter(bucket -> bucket.kind() == kind)
+            .filter(bucket -> account.equals(ANY_ACCOUNT) || bucket.account().equals(account))
             .limit(limit)
+            .map(Bucket::outline)
             .toList());
   }
 }

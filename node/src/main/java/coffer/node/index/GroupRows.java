@@ -34,6 +34,9 @@ public final class GroupRows {
   /** Limit of the rows of a page. */
   static final int PAGE_ROWS = 512;
 
+  /** A longer row of a bucket counts as several in a page. */
+  private static final int ROW_BYTES = 2048;
+
   private static final int GLANCE_STEPS = 16;
   private static final long GLANCE_BYTES = 2 << 20;
 
@@ -170,12 +173,14 @@ public final class GroupRows {
           var key = cursor.key();
           var name = RowKeys.nameIn(key);
           try {
-            page.add(new BucketRow(name, Optional.of(BucketCodec.decode(name, cursor.value()))));
+            var row = cursor.value();
+            page.add(new BucketRow(name, Optional.of(BucketCodec.decode(name, row))));
+            return 1 + row.length / ROW_BYTES;
           } catch (CorruptRowException damaged) {
             rows.health().found(damaged);
             page.add(new BucketRow(name, Optional.empty()));
+            return 1;
           }
-          return 1;
         });
   }
 

@@ -73,6 +73,7 @@ public interface ObjectIndex {
   /** Fails with BucketNotEmpty while the bucket has objects or, for a directory bucket, uploads. */
   CompletionStage<Void> deleteBucket(Bucket bucket);
 
+  /** A page of {@link Bucket#outline outlines}, without those of a zone that does not answer. */
   CompletionStage<List<Bucket>> listBuckets(
       BucketKind kind, String account, String after, int limit);
 
@@ -81,8 +82,8 @@ public interface ObjectIndex {
       BucketKind kind, String account, String after, int limit);
 
   /**
-   * A page of the buckets of both kinds and all accounts, also of those that this node does not
-   * know, by name. Fails if a zone does not answer.
+   * A page of outlines of the buckets of both kinds and all accounts, also of those that this node
+   * does not know, by name. Fails if a zone does not answer.
    */
   CompletionStage<List<Bucket>> allBuckets(String after, int limit);
 

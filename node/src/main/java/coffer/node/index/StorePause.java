@@ -3,6 +3,7 @@ package coffer.node.index;
 import coffer.kms.ring.KeyRing;
 import coffer.kms.ring.RowCodec;
 import coffer.store.bucket.Bucket;
+import coffer.store.bucket.BucketWalk;
 import coffer.store.bucket.LifecycleConfiguration;
 import coffer.store.event.EventDocuments;
 import coffer.store.event.Site;
@@ -20,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 public record StorePause(KeyRing ring, ObjectIndex index) {
   static final String ROW = "pause";
 
-  private static final int PAGE = 1000;
   private static final RowCodec<Row> CODEC = new RowCodec<>(Row.class);
 
   /**
@@ -62,18 +62,18 @@ public record StorePause(KeyRing ring, ObjectIndex index) {
 
   private boolean mayHaveRules() {
     try {
-      var page = index.allBuckets("", PAGE).toCompletableFuture().join();
-      while (page.size() == PAGE && page.stream().noneMatch(StorePause::hasRules)) {
-        page = index.allBuckets(page.getLast().name(), PAGE).toCompletableFuture().join();
-      }
-      return page.stream().anyMatch(StorePause::hasRules);
+      var walk = new BucketWalk(index::allBuckets, index::findBucket);
+      return walk.outlines()
+          .anyMatch(
+              outline ->
+                  outline.document(EventDocuments.REPLICATION).isPresent()
+                      || (outline.lifecycle().isPresent()
+                          && walk.whole(outline)
+                              .flatMap(Bucket::lifecycle)
+                              .filter(LifecycleConfiguration::anyEnabled)
+                              .isPresent()));
     } catch (CompletionException silentZone) {
       return true;
     }
-  }
-
-  private static boolean hasRules(Bucket bucket) {
-    return bucket.lifecycle().filter(LifecycleConfiguration::anyEnabled).isPresent()
-        || bucket.document(EventDocuments.REPLICATION).isPresent();
   }
 }

@@ -4,8 +4,6 @@ import coffer.http.s3.operation.bucketconfig.ConfigurationReview;
 import coffer.node.index.ObjectIndex;
 import coffer.node.object.lifecycle.AccountBuckets;
 import coffer.store.bucket.Bucket;
-import coffer.store.bucket.BucketKind;
-import java.util.List;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +34,7 @@ final class LegacyConfigurations {
   /** Checks all buckets of the accounts. Blocks. */
   static void buckets(ObjectIndex index, Set<String> accounts) {
     new AccountBuckets(index, () -> accounts)
-        .forEach(List.of(BucketKind.values()), LegacyConfigurations::bucket);
+        .forEach(outline -> ConfigurationReview.concerns(outline), LegacyConfigurations::bucket);
   }
 
   private static void bucket(Bucket bucket) {

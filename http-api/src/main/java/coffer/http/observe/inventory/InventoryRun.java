@@ -9,6 +9,7 @@ import coffer.kms.ring.KeyRing;
 import coffer.kms.stage.Reason;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
+import coffer.store.bucket.BucketWalk;
 import coffer.store.bucket.Buckets;
 import coffer.store.object.Objects;
 import coffer.worker.Worker;
@@ -21,7 +22,6 @@ import java.time.temporal.TemporalAdjusters;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -42,7 +42,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class InventoryRun {
   private static final Logger LOG = LoggerFactory.getLogger(InventoryRun.class);
-  private static final int PAGE = 1000;
 
   /** An older draft is given up, since its first rows say little about the bucket by now. */
   private static final Duration DRAFT_AGE_MAX = Duration.ofDays(7);
@@ -139,15 +138,13 @@ public final class InventoryRun {
   }
 
   private void forEachOrder(BucketKind kind, Consumer<Order> use) {
-    for (var account : accounts.get()) {
-      var after = "";
-      List<Bucket> page;
-      do {
-        page = get(buckets.list(kind, account, after, PAGE));
-        page.stream().flatMap(InventoryRun::orders).forEach(use);
-        after = page.isEmpty() ? after : page.getLast().name();
-      } while (page.size() == PAGE);
-    }
+    var known = accounts.get();
+    BucketWalk.of(buckets, kind)
+        .forEach(
+            outline ->
+                known.contains(outline.account())
+                    && outline.document(InventoryConfiguration.NAME).isPresent(),
+            bucket -> orders(bucket).forEach(use));
   }
 
   private static Stream<Order> orders(Bucket bucket) {

@@ -17,6 +17,7 @@ import coffer.node.peer.Member;
 import coffer.node.peer.level.Sighting;
 import coffer.node.peer.placement.PlacedBlob;
 import coffer.store.bucket.Bucket;
+import coffer.store.bucket.Buckets;
 import coffer.store.checksum.Checksum;
 import coffer.store.event.Origin;
 import coffer.store.lock.LockChange;
@@ -42,6 +43,18 @@ public sealed interface IndexCall {
    * CallId}.
    */
   sealed interface Write extends IndexCall {
+    /**
+     * Whether the leader needs more of the call's bucket than its {@link Bucket#outline outline}.
+     */
+    default boolean needsDocuments() {
+      return switch (this) {
+        case CreateBucket _, ReplaceBucket _, NoteReplication _ -> true;
+        case Placed call -> call.write().needsDocuments();
+        case Attributed call -> call.write().needsDocuments();
+        default -> false;
+      };
+    }
+
     /** The bucket, if the call changes one of its objects in a way that may cause an event. */
     default Optional<Bucket> bucketOfEvents() {
       return switch (this) {
@@ -344,10 +357,21 @@ public sealed interface IndexCall {
   /** As {@link coffer.store.job.JobRows#list}. Earlier versions refuse it. */
   record ListJobRows(String prefix, String after, int limit) implements Read {}
 
-  /** The buckets of the called group. */
-  record ListBuckets(String account, String after, int limit) implements Read {
+  /**
+   * The buckets of the called group.
+   *
+   * @param outlines whether {@link Bucket#outline outlines} are enough; earlier versions neither
+   *     send nor heed it
+   */
+  record ListBuckets(String account, String after, int limit, Optional<Boolean> outlines)
+      implements Read {
     /** In place of an account, from feature level 4 on: earlier leaders would find no bucket. */
-    public static final String ANY_ACCOUNT = "*";
+    public static final String ANY_ACCOUNT = Buckets.ANY_ACCOUNT;
+
+    /** Asks for outlines. */
+    public ListBuckets(String account, String after, int limit) {
+      this(account, after, limit, Optional.of(true));
+    }
   }
 
   /**

@@ -50,7 +50,7 @@ import java.util.function.Function;
  * and, for a write, {@code id} (16 bytes). Records are maps of their components by name; {@code t}
  * names the record's type, from a closed list. Unknown components are ignored and optional ones may
  * be absent, so that later versions can add some. Buckets, objects, extents and uploads are byte
- * strings, encoded as in their rows.
+ * strings, encoded as in their rows. Most calls have only the outline of a large bucket.
  */
 public final class IndexCodec {
   private static final int DEPTH_MAX = 32;
@@ -61,6 +61,8 @@ public final class IndexCodec {
 
   private static final ObjectMapper MAPPER = mapper();
   private static final ObjectWriter CALLS = MAPPER.writerFor(Sent.class);
+  private static final String OUTLINES = "outlines";
+  private static final ObjectWriter CALLS_WITH_OUTLINES = CALLS.withAttribute(OUTLINES, true);
   private static final ObjectWriter REPLIES =
       MAPPER.writerFor(IndexReply.class).withAttribute(ReplyChecksums.REPLY, true);
 
@@ -87,7 +89,8 @@ public final class IndexCodec {
   private interface Named {}
 
   static byte[] encode(IndexCall call, Optional<CallId> id) {
-    return write(new Sent(call, id.map(CallId::bytes)));
+    boolean whole = call instanceof IndexCall.Write write && write.needsDocuments();
+    return write(whole ? CALLS : CALLS_WITH_OUTLINES, new Sent(call, id.map(CallId::bytes)));
   }
 
   /**
@@ -109,7 +112,7 @@ public final class IndexCodec {
 
   /** Fails with {@link MalformedCallException} when the reply exceeds the size limit. */
   public static byte[] encode(IndexReply reply) {
-    return write(reply);
+    return write(REPLIES, reply);
   }
 
   /**
@@ -119,10 +122,10 @@ public final class IndexCodec {
     return read(bytes, IndexReply.class);
   }
 
-  private static byte[] write(Object value) {
+  private static byte[] write(ObjectWriter writer, Object value) {
     byte[] bytes;
     try {
-      bytes = (value instanceof IndexReply ? REPLIES : CALLS).writeValueAsBytes(value);
+      bytes = writer.writeValueAsBytes(value);
     } catch (IOException e) {
       throw new IllegalStateException("cannot encode a call or reply", e);
     }
@@ -277,7 +280,13 @@ public final class IndexCodec {
           @Override
           public void serialize(T value, JsonGenerator to, SerializerProvider provider)
               throws IOException {
-            to.writeBinary(encode.apply(value).toBytes());
+            var sent =
+                value instanceof Bucket bucket
+                        && provider.getAttribute(OUTLINES) != null
+                        && bucket.isLarge()
+                    ? type.cast(bucket.outline())
+                    : value;
+            to.writeBinary(encode.apply(sent).toBytes());
           }
 
           @Override

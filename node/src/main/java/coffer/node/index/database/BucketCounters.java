@@ -3,9 +3,12 @@ package coffer.node.index.database;
 import coffer.node.index.log.LogPosition;
 import coffer.node.index.row.BucketCount;
 import coffer.node.index.row.BucketCount.BucketId;
+import coffer.node.index.row.BucketOutlines;
 import coffer.node.index.row.CountedObject;
+import coffer.node.index.row.RowBinding;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.store.bucket.Bucket;
 import coffer.store.bucket.QuotaUse;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -42,6 +45,9 @@ public final class BucketCounters {
   private final WriteOptions write;
   private final Map<BucketId, BucketCount> counts = new ConcurrentHashMap<>();
   private final Map<String, BucketId> names = new ConcurrentHashMap<>();
+
+  /** Empty while the rows are being replaced, and if those of the buckets cannot be read. */
+  private volatile Optional<BucketOutlines> outlines = Optional.empty();
 
   /** Key of the last row that was counted; null when all are. */
   private volatile byte @Nullable [] last = BEFORE_ALL;
@@ -95,6 +101,10 @@ public final class BucketCounters {
     return owners;
   }
 
+  Optional<BucketOutlines> outlines() {
+    return outlines;
+  }
+
   UploadCounters uploads() {
     return uploads;
   }
@@ -104,10 +114,16 @@ public final class BucketCounters {
     replace();
     uploads.load(rocks);
     try {
+      var loaded = new BucketOutlines();
       StoredCounts.forEach(
           rocks,
           RowKeys.kind(RowKeys.BUCKET),
-          (key, row) -> bucketStored(key, guard.forCounting(key, row)));
+          (key, row) -> {
+            var bucket = bucketStored(key, guard.forCounting(key, row));
+            // Opening an encrypted row has authenticated it.
+            loaded.put(RowKeys.nameIn(key), bucket.filter(_ -> RowBinding.isEncrypted(row)));
+          });
+      outlines = Optional.of(loaded);
       last = stored.load(rocks, applied, counts).orElse(null);
     } catch (RocksDBException damaged) {
       LOG.warn("the objects of buckets cannot be counted: {}", damaged.getMessage());
@@ -210,21 +226,29 @@ public final class BucketCounters {
           .forEach(
               (key, row) ->
                   row.ifPresentOrElse(
-                      bucket -> bucketStored(key, bucket), () -> bucketDeleted(key)));
+                      value -> {
+                        var bucket = bucketStored(key, value);
+                        outlines.ifPresent(known -> known.put(RowKeys.nameIn(key), bucket));
+                      },
+                      () -> bucketDeleted(key)));
     }
   }
 
-  /** One entry may have deleted a bucket and created another of its name. */
-  private void bucketStored(byte[] key, byte[] row) {
+  /**
+   * One entry may have deleted a bucket and created another of its name. Returns the bucket unless
+   * its row is damaged.
+   */
+  private Optional<Bucket> bucketStored(byte[] key, byte[] row) {
     var id = BucketId.ofBucket(row);
     var before = names.put(RowKeys.nameIn(key), id);
     if (before != null && !before.equals(id)) {
       owners.remove(before);
     }
-    owners.put(RowKeys.nameIn(key), row);
+    return owners.put(RowKeys.nameIn(key), row);
   }
 
   private void bucketDeleted(byte[] key) {
+    outlines.ifPresent(known -> known.remove(RowKeys.nameIn(key)));
     Optional.ofNullable(names.remove(RowKeys.nameIn(key))).ifPresent(owners::remove);
   }
 
@@ -290,6 +314,7 @@ public final class BucketCounters {
 
   /** Begins to count rows that replace all others. */
   void replace() {
+    outlines = Optional.empty();
     counts.clear();
     names.clear();
     owners.clear();

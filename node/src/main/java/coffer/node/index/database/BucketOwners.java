@@ -3,6 +3,7 @@ package coffer.node.index.database;
 import coffer.node.index.row.BucketCodec;
 import coffer.node.index.row.BucketCount.BucketId;
 import coffer.node.index.row.CorruptRowException;
+import coffer.store.bucket.Bucket;
 import coffer.store.bucket.Quota;
 import java.util.Collection;
 import java.util.Collections;
@@ -49,7 +50,8 @@ public final class BucketOwners {
     return Collections.unmodifiableSet(byAccount.getOrDefault(account, Set.of()));
   }
 
-  void put(String name, byte[] row) {
+  /** Returns the bucket unless its row is damaged. */
+  Optional<Bucket> put(String name, byte[] row) {
     try {
       var bucket = BucketCodec.decode(name, row);
       var owned = new Owned(BucketId.of(bucket), name, bucket.account(), Quota.of(bucket));
@@ -62,8 +64,10 @@ public final class BucketOwners {
       } else {
         limited.remove(owned.id);
       }
+      return Optional.of(bucket);
     } catch (CorruptRowException | IllegalArgumentException | IndexOutOfBoundsException damaged) {
       // No request can read this row, so none can write to the bucket.
+      return Optional.empty();
     }
   }
 

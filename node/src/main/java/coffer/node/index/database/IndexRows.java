@@ -112,7 +112,7 @@ public final class IndexRows implements LogApplier, AutoCloseable {
     entries = new EntryWriter(write, guard, configuration, counters, list, hashes);
     writes = new RowWrites(database, health);
     blobs = new GroupBlobs(database, writes, list, guard, health, this::persist);
-    reads = new RowReads(database, cache.turn, configuration, health, guard);
+    reads = new RowReads(database, cache.turn, configuration, counters, health, guard);
     compactions = new StoppedCompactions(database, directory, health, new LoggedMemtable());
     vitalRows = new VitalRows(directory, guard, writes, () -> applied.index());
   }

@@ -1,5 +1,6 @@
 package coffer.node.index.database;
 
+import coffer.node.index.row.BucketOutlines;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.RowCursor;
 import java.util.Optional;
@@ -13,7 +14,13 @@ import org.rocksdb.RocksDBException;
  *
  * @param values taken from the guard before the snapshot
  */
-record RocksView(RocksDB rocks, ReadOptions reading, RowGuard.Reading values) implements IndexView {
+record RocksView(
+    RocksDB rocks, ReadOptions reading, RowGuard.Reading values, Optional<BucketOutlines> outlines)
+    implements IndexView {
+  RocksView(RocksDB rocks, ReadOptions reading, RowGuard.Reading values) {
+    this(rocks, reading, values, Optional.empty());
+  }
+
   /** Reads a snapshot past the cache. */
   static <R> R uncached(RocksDB rocks, RowGuard guard, Function<IndexView, R> reader) {
     var values = guard.reading();

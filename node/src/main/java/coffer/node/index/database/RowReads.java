@@ -14,6 +14,7 @@ final class RowReads {
   private final SharedDatabase database;
   private final InlineReadPermit turn;
   private final ConfigurationRows configuration;
+  private final BucketCounters counters;
   private final RowHealth health;
   private final RowGuard guard;
   private final CacheHitPredictor guess = new CacheHitPredictor();
@@ -26,11 +27,13 @@ final class RowReads {
       SharedDatabase database,
       InlineReadPermit turn,
       ConfigurationRows configuration,
+      BucketCounters counters,
       RowHealth health,
       RowGuard guard) {
     this.database = database;
     this.turn = turn;
     this.configuration = configuration;
+    this.counters = counters;
     this.health = health;
     this.guard = guard;
   }
@@ -72,7 +75,7 @@ final class RowReads {
     var values = guard.reading();
     var snapshot = from.rocks.getSnapshot();
     try (var reading = new ReadOptions().setSnapshot(snapshot).setReadTier(tier)) {
-      var view = new RocksView(from.rocks, reading, values);
+      var view = new RocksView(from.rocks, reading, values, counters.outlines());
       var seen = tier == ReadTier.BLOCK_CACHE_TIER ? guess.over(view) : view;
       long sequence = snapshot.getSequenceNumber();
       var rows = configuration.over(sequence, seen);

@@ -3,6 +3,7 @@ package coffer.node.index.decision;
 import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexReply;
 import coffer.node.index.row.BucketCodec;
+import coffer.node.index.row.BucketOutlines;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
@@ -18,6 +19,10 @@ import java.util.Optional;
 
 /** The decisions about buckets. Pure functions. */
 final class BucketDecisions {
+  /** Of one account in one group. AWS has the same default. Each node keeps their outlines. */
+  static final int BUCKETS_MAX = 10_000;
+
+  private static final long LISTED_LENGTH_MAX = 8L << 20;
   private static final long ABORTED_BYTES_MAX = 2L << 20;
 
   private BucketDecisions() {}
@@ -68,9 +73,14 @@ final class BucketDecisions {
   static Decision<Optional<Bucket>> create(IndexView view, Bucket bucket) {
     requireOpenZone(view);
     var present = find(view, bucket.name());
-    return present.isPresent()
-        ? Decision.unchanged(present)
-        : new Decision<>(store(bucket), Optional.empty());
+    if (present.isPresent()) {
+      return Decision.unchanged(present);
+    }
+    if (view.outlines().filter(known -> known.count(bucket.account()) >= BUCKETS_MAX).isPresent()
+        && !hasObjects(view, bucket)) {
+      throw new StoreException(Failure.TOO_MANY_BUCKETS);
+    }
+    return new Decision<>(store(bucket), Optional.empty());
   }
 
   /** False if the zone cannot be closed, since it has a bucket. */
@@ -156,25 +166,36 @@ final class BucketDecisions {
   }
 
   /** As {@link #list}, and names the group that has further buckets of this kind. */
-  static IndexReply page(IndexView view, String account, String after, int limit) {
-    var buckets = list(view, account, after, limit);
+  static IndexReply page(IndexView view, IndexCall.ListBuckets call) {
+    var buckets = list(view, call);
     return successor(view)
         .<IndexReply>map(group -> new IndexReply.SomeBuckets(buckets, group))
         .orElseGet(() -> new IndexReply.Buckets(buckets));
   }
 
-  static List<Bucket> list(IndexView view, String account, String after, int limit) {
+  /** Reads rows only if it must: they are long, and those of all accounts lie among each other. */
+  static List<Bucket> list(IndexView view, IndexCall.ListBuckets call) {
+    boolean outlines = call.outlines().orElse(false);
+    var known = view.outlines();
+    if (outlines && known.isPresent()) {
+      return known.get().page(call.account(), call.after(), call.limit(), name -> find(view, name));
+    }
     var found = new ArrayList<Bucket>();
     var prefix = RowKeys.kind(RowKeys.BUCKET);
+    long length = 0;
     try (var cursor = view.cursor(prefix)) {
-      cursor.seek(after.isEmpty() ? prefix : RowKeys.join(RowKeys.bucket(after), new byte[1]));
-      for (; found.size() < limit && cursor.on(prefix); cursor.next()) {
-        var key = cursor.key();
-        var name = RowKeys.nameIn(key);
+      cursor.seek(RowKeys.join(RowKeys.bucket(call.after()), new byte[1]));
+      for (; found.size() < call.limit() && cursor.valid(); cursor.next()) {
         var row = cursor.value();
-        if (account.equals(IndexCall.ListBuckets.ANY_ACCOUNT)
-            || BucketCodec.account(row).equals(account)) {
-          found.add(BucketCodec.decode(name, row));
+        if (BucketOutlines.selects(call.account(), BucketCodec.account(row))) {
+          var bucket = BucketCodec.decode(RowKeys.nameIn(cursor.key()), row);
+          found.add(outlines ? bucket.outline() : bucket);
+          length += found.getLast().documentLength();
+          if (length > LISTED_LENGTH_MAX) {
+            // The caller would take a short page for the last one.
+            throw new StoreException(
+                Failure.UNAVAILABLE, "The buckets can only be listed through an upgraded node.");
+          }
         }
       }
     }

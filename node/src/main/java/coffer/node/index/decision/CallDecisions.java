@@ -137,8 +137,7 @@ public final class CallDecisions {
   public static IndexReply read(IndexView view, IndexCall.Read read) {
     return switch (read) {
       case IndexCall.FindBucket(var name) -> BucketDecisions.lookUp(view, name);
-      case IndexCall.ListBuckets(var account, var after, var limit) ->
-          BucketDecisions.page(view, account, after, limit);
+      case IndexCall.ListBuckets list -> BucketDecisions.page(view, list);
       case IndexCall.Find(var bucket, var key, var infoOnly, var versionId, var partless) ->
           new IndexReply.Found(
               infoOnly.orElse(false)

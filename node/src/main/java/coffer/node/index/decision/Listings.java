@@ -34,20 +34,25 @@ final class Listings {
         skipUpTo(begun, after);
       }
       var last = "";
+      var room = new PageRoom(query.limit());
       while (stored.valid() || (uploadsToo && begun.valid())) {
         var order = uploadsToo ? compare(stored, begun) : -1;
         if (order >= 0 && !begun.isCommonPrefix()) {
           begun.next(); // uploads contribute common prefixes only
           continue;
         }
-        if (objects.size() + prefixes.size() == query.limit()) {
+        if (room.isFull()) {
           return new Objects.Listing(objects, prefixes, Optional.of(last));
         }
-        last = text(order <= 0 ? stored.name() : begun.name());
+        var name = order <= 0 ? stored.name() : begun.name();
+        last = text(name);
         if (order <= 0 && !stored.isCommonPrefix()) {
-          objects.add(ObjectRow.decodeInfo(last, stored.cursor().value()));
+          var object = ObjectRow.decodeInfo(last, stored.cursor().value());
+          objects.add(object);
+          room.take(name, object.headers(), object.encryption());
         } else {
           prefixes.add(last);
+          room.take(name);
         }
         if (order <= 0) {
           stored.next();
@@ -93,19 +98,23 @@ final class Listings {
         names.next();
       }
       var lastKey = "";
+      var room = new PageRoom(query.limit());
       var lastId = Optional.<String>empty();
       for (; names.valid(); names.next()) {
-        if (uploads.size() + prefixes.size() == query.limit()) {
+        if (room.isFull()) {
           return new Uploads.Listing(uploads, prefixes, Optional.of(lastKey), lastId);
         }
         lastKey = text(names.name());
         lastId = Optional.empty();
         if (names.isCommonPrefix()) {
           prefixes.add(lastKey);
+          room.take(names.name());
         } else {
           var uploadId = RowKeys.uploadName(names.cursor().key()).uploadId();
           lastId = Optional.of(uploadId);
-          uploads.add(UploadCodec.decode(lastKey, uploadId, names.cursor().value()).upload());
+          var upload = UploadCodec.decode(lastKey, uploadId, names.cursor().value()).upload();
+          uploads.add(upload);
+          room.take(names.name(), upload.headers(), upload.encryption());
         }
       }
       return new Uploads.Listing(uploads, prefixes, Optional.empty(), Optional.empty());

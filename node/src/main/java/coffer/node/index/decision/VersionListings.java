@@ -19,6 +19,7 @@ import java.util.Optional;
  */
 final class VersionListings implements AutoCloseable {
   private final VersionQuery query;
+  private final PageRoom room;
   private final Rollup objects;
   private final Rollup older;
   private final List<ListedVersion> versions = new ArrayList<>();
@@ -32,6 +33,7 @@ final class VersionListings implements AutoCloseable {
 
   private VersionListings(IndexView view, VersionQuery query) {
     this.query = query;
+    room = new PageRoom(query.limit());
     var bucket = query.bucket().id();
     var prefix = RowKeys.utf8(query.prefix());
     var delimiter = RowKeys.utf8(query.delimiter());
@@ -94,13 +96,14 @@ final class VersionListings implements AutoCloseable {
 
   private VersionListing page() {
     while (objects.valid() || older.valid()) {
-      if (versions.size() + prefixes.size() == query.limit()) {
+      if (room.isFull()) {
         return new VersionListing(versions, prefixes, Optional.of(text(keyBefore)), versionBefore);
       }
       var order = compare();
       var next = order <= 0 ? objects : older;
       if (next.isCommonPrefix()) {
         prefixes.add(text(next.name()));
+        room.take(next.name());
         versionBefore = Optional.empty();
       } else {
         list(next);
@@ -144,6 +147,12 @@ final class VersionListings implements AutoCloseable {
             Optional.of(row.replication().text())
                 .filter(text -> row.object().isEmpty() && !text.isEmpty())));
     versionBefore = Optional.of(row.version().position());
+    versions
+        .getLast()
+        .object()
+        .ifPresentOrElse(
+            object -> room.take(names.name(), object.headers(), object.encryption()),
+            () -> room.take(names.name()));
   }
 
   private static String text(byte[] name) {

@@ -1,5 +1,6 @@
 package coffer.node.index.group;
 
+import coffer.node.index.row.BucketOutlines;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowCursor;
@@ -32,6 +33,11 @@ final class BatchOverlay {
       @Override
       public RowCursor cursorUpTo(byte[] end) {
         return new Merged(applied.cursorUpTo(end), rows.headMap(end, false));
+      }
+
+      @Override
+      public Optional<BucketOutlines> outlines() {
+        return applied.outlines();
       }
     };
   }

@@ -21,6 +21,11 @@ public interface IndexView {
     return cursorUpTo(RowKeys.prefixEnd(prefix));
   }
 
+  /** The buckets as of the snapshot or of a later applied entry, if they are kept in memory. */
+  default Optional<BucketOutlines> outlines() {
+    return Optional.empty();
+  }
+
   /** Whether a row has the prefix. */
   default boolean hasAny(byte[] prefix) {
     try (var cursor = cursor(prefix)) {
@@ -53,6 +58,11 @@ public interface IndexView {
       @Override
       public RowCursor cursorUpTo(byte[] end) {
         return below.cursorUpTo(end);
+      }
+
+      @Override
+      public Optional<BucketOutlines> outlines() {
+        return below.outlines();
       }
     };
   }

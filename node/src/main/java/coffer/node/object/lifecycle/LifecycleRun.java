@@ -3,8 +3,8 @@ package coffer.node.object.lifecycle;
 import coffer.kms.ring.Bookmarks;
 import coffer.kms.stage.Reason;
 import coffer.node.config.NodeSettings;
+import coffer.node.peer.placement.BucketHome;
 import coffer.store.bucket.Bucket;
-import coffer.store.bucket.BucketKind;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
 import java.time.Duration;
@@ -153,7 +153,10 @@ final class LifecycleRun {
     long now = nanoTime.getAsLong();
     resting.values().removeIf(until -> until - now <= 0);
     try {
-      buckets.forEach(List.of(BucketKind.values()), this::begin);
+      buckets.forEach(
+          outline ->
+              outline.lifecycle().isPresent() && buckets.index().leads(BucketHome.group(outline)),
+          this::begin);
     } catch (RuntimeException failed) {
       Worker.recordFailure(failed);
       LOG.warn("lifecycle cannot list the buckets: {}", Reason.of(failed));

@@ -28,6 +28,7 @@ import coffer.node.peer.level.Sighting;
 import coffer.node.peer.placement.PlacedBlob;
 import coffer.store.Failure;
 import coffer.store.StoreException;
+import coffer.store.bucket.Bucket;
 import coffer.store.bucket.QuotaUse;
 import coffer.store.bucket.Versioning;
 import coffer.store.checksum.Checksum;
@@ -69,7 +70,10 @@ final class IndexCodecTest {
       new Member("n1", "zone1-az1", "10.0.0.1", 9100, "peer-1", Member.State.ACTIVE, "http://x");
 
   private static List<IndexCall> calls() {
-    var bucket = Samples.bucket("demo--zone1-az1--x-s3", 1);
+    return calls(Samples.bucket("demo--zone1-az1--x-s3", 1));
+  }
+
+  private static List<IndexCall> calls(Bucket bucket) {
     var upload = Samples.upload("k", "u", Objects.EtagRule.MD5, Optional.of(CHECKSUM));
     var condition =
         Samples.condition(
@@ -320,6 +324,19 @@ final class IndexCodecTest {
         Stream.of(IndexCall.Write.class, IndexCall.Read.class)
             .flatMap(kind -> Arrays.<Class<?>>stream(kind.getPermittedSubclasses()));
     assertEquals(names(all), names(calls().stream().map(IndexCall::getClass)));
+  }
+
+  @Test
+  void onlyCallsThatNeedThemCarryLongDocuments() {
+    var bucket =
+        Samples.bucket("demo--zone1-az1--x-s3", 1).withLifecycle(Optional.of("x".repeat(50_000)));
+    var whole =
+        calls(bucket).stream()
+            .filter(call -> IndexCodec.encode(call, Optional.of(ID)).length > 50_000)
+            .map(call -> call.getClass().getSimpleName());
+    assertEquals(
+        List.of("CreateBucket", "NoteReplication", "ReplaceBucket"), whole.sorted().toList());
+    assertTrue(IndexCodec.encode(new IndexReply.OneBucket(Optional.of(bucket))).length > 50_000);
   }
 
   @Test

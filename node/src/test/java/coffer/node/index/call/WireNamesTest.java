@@ -67,7 +67,7 @@ final class WireNamesTest {
       Judged(bucketVersion, made, tags, stream, latest)
       LayoutWrite(scope, row)
       Leave(nodeId)
-      ListBuckets(account, after, limit)
+      ListBuckets(account, after, limit, outlines)
       ListJobRows(prefix, after, limit)
       ListObjects(query)
       ListOutboxes(from, limit)

@@ -94,7 +94,7 @@ final class BucketCountersTest {
           var all = new HashMap<String, BucketCount>();
           for (var name : new String[] {"one", "two"}) {
             var count = BucketCount.NONE;
-            try (var cursor = view.cursor(RowKeys.objects(id(name)))) {
+            try (var cursor = view.cursorUpTo(RowKeys.end())) {
               var objects = RowKeys.objects(id(name));
               for (cursor.seek(objects); cursor.on(objects); cursor.next()) {
                 count = count.plus(1, ObjectRow.decode("k", cursor.value()).info().size());

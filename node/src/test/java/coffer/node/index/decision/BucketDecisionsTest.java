@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.kms.ring.KeyRing.Write;
+import coffer.node.index.call.IndexCall;
 import coffer.node.index.record.Samples;
 import coffer.node.index.row.BucketCodec;
 import coffer.node.index.row.RowChanges;
@@ -79,11 +80,13 @@ final class BucketDecisionsTest {
     assertEquals(List.of("b1", "b2"), names("", 2));
     assertEquals(List.of("b3", "b4"), names("b2", 2));
     assertEquals(List.of("b5"), names("b4", 2));
-    assertEquals(List.of(), BucketDecisions.list(view, "111111111111", "", 10));
+    assertEquals(
+        List.of(), BucketDecisions.list(view, new IndexCall.ListBuckets("111111111111", "", 10)));
   }
 
   private List<String> names(String after, int limit) {
-    return BucketDecisions.list(view, "000000000000", after, limit).stream()
+    return BucketDecisions.list(view, new IndexCall.ListBuckets("000000000000", after, limit))
+        .stream()
         .map(Bucket::name)
         .toList();
   }

@@ -40,7 +40,20 @@ final class BucketPages {
   CompletionStage<Page> page(
       BucketKind kind, String account, Optional<String> token, String prefix, int limit) {
     var after = token.map(BucketPages::decode).orElse("");
-    return collect(kind, account, after, prefix, limit, new ArrayList<>());
+    // Names consist of characters before the tilde, so this is just before all with the prefix.
+    var before =
+        prefix.isEmpty()
+            ? ""
+            : prefix.substring(0, prefix.length() - 1)
+                + (char) Math.max(prefix.charAt(prefix.length() - 1) - 1, 0)
+                + "~";
+    return collect(
+        kind,
+        account,
+        before.compareTo(after) > 0 ? before : after,
+        prefix,
+        limit,
+        new ArrayList<>());
   }
 
   private CompletionStage<Page> collect(
@@ -48,8 +61,10 @@ final class BucketPages {
     if (limit == 0) {
       return CompletableFuture.completedFuture(new Page(List.of(), Optional.empty()));
     }
+    // One more than fits shows whether a page follows.
+    int wanted = Math.min(limit - found.size() + 1, FETCH);
     return buckets
-        .list(kind, account, after, FETCH)
+        .list(kind, account, after, wanted)
         .thenCompose(
             some -> {
               for (var bucket : some) {
@@ -60,9 +75,12 @@ final class BucketPages {
                         new Page(List.copyOf(found), Optional.of(next)));
                   }
                   found.add(bucket);
+                } else if (bucket.name().compareTo(prefix) > 0) {
+                  return CompletableFuture.completedFuture(
+                      new Page(List.copyOf(found), Optional.empty()));
                 }
               }
-              if (some.size() < FETCH) {
+              if (some.size() < wanted) {
                 return CompletableFuture.completedFuture(
                     new Page(List.copyOf(found), Optional.empty()));
               }

@@ -53,6 +53,11 @@ public final class ConfigurationReview {
     void check(Bucket bucket, byte[] body);
   }
 
+  /** Whether a bucket, or its outline, has any of the configurations that are checked. */
+  public static boolean concerns(Bucket bucket) {
+    return PARTS.stream().anyMatch(part -> part.text.of(bucket).isPresent());
+  }
+
   /** Returns the invalid configurations of a bucket, usually none. */
   public static List<Finding> of(Bucket bucket) {
     var findings = new ArrayList<Finding>();
