@@ -26,13 +26,14 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.stream.Materializer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The work on the jobs of all accounts, on the node that leads. Each step of a job has a thread,
  * and where more are due than may be taken at once, they take turns. Nothing that it remembers
- * matters after a crash or an election.
+ * matters after a crash or an election: see {@link Attempts} for jobs that cause crashes.
  */
 public final class JobRunner implements AutoCloseable {
   /** The time between two calls of {@link #review} while there are jobs. */
@@ -60,8 +61,10 @@ public final class JobRunner implements AutoCloseable {
 
   private static final Backoff RETRY = new Backoff(REVIEW_INTERVAL, Duration.ofSeconds(30));
   private static final Duration CLOSE_TIME = Duration.ofSeconds(5);
+  private static final Duration NOTE_TIME = Duration.ofSeconds(1);
 
   private final JobResources shared;
+  private final Attempts attempts;
   private final Roles roles;
   private final BooleanSupplier leads;
   private final LongSupplier nanoTime;
@@ -84,9 +87,22 @@ public final class JobRunner implements AutoCloseable {
     volatile int failures;
     volatile long nextAt = begunAt;
 
-    Turn(Due due, int failures) {
+    /** Whether the job has waited as a suspect. */
+    volatile boolean rested;
+
+    /** Whether this node has outlived the last attempt, even if it could not store that. */
+    volatile boolean outlived;
+
+    /**
+     * @param before the last turn of the same step
+     */
+    Turn(Due due, @Nullable Turn before) {
       this.due = due;
-      this.failures = failures;
+      if (before != null) {
+        this.failures = before.failures;
+        this.rested = before.rested;
+        this.outlived = before.outlived;
+      }
       this.thread = Thread.ofVirtual().name("coffer-job").unstarted(() -> take(this));
     }
 
@@ -118,6 +134,7 @@ public final class JobRunner implements AutoCloseable {
 
   JobRunner(JobResources shared, Roles roles, BooleanSupplier leads, LongSupplier nanoTime) {
     this.shared = shared;
+    this.attempts = new Attempts(shared.jobs());
     this.roles = roles;
     this.leads = leads;
     this.nanoTime = nanoTime;
@@ -217,7 +234,7 @@ public final class JobRunner implements AutoCloseable {
 
   private void begin(Due due) {
     var last = turns.get(due.job().id());
-    var turn = new Turn(due, last != null && last.due.step() == due.step() ? last.failures : 0);
+    var turn = new Turn(due, last != null && last.due.step() == due.step() ? last : null);
     turns.put(due.job().id(), turn);
     turn.thread.start();
   }
@@ -229,7 +246,7 @@ public final class JobRunner implements AutoCloseable {
       var request = shared.jobs().request(job).map(JobRequest::read);
       if (request.isPresent()) {
         var role = roles.of(job, request.get(), turn.stop);
-        take(turn, new JobSteps(shared, request.get(), role, turn.stop));
+        attempt(turn, new JobSteps(shared, request.get(), role, turn.stop));
       }
       turn.failures = 0;
     } catch (InterruptedException stopped) {
@@ -243,6 +260,56 @@ public final class JobRunner implements AutoCloseable {
         LOG.warn(
             "step {} of job {} failed and will be retried: {}", step, job.id(), Reason.of(failed));
       }
+    }
+  }
+
+  /** An error of the JVM leaves the attempt unended, as the end of the process does. */
+  private void attempt(Turn turn, JobSteps steps) throws InterruptedException {
+    if (!Attempts.counts(turn.due.step())) {
+      take(turn, steps);
+      return;
+    }
+    var job = turn.due.job();
+    var step = turn.due.step();
+    int unended =
+        turn.outlived
+            ? 0
+            : shared
+                .jobs()
+                .find(job.account(), job.id())
+                .map(now -> Attempts.unended(now, step))
+                .orElse(0);
+    if (unended >= Attempts.UNENDED_MAX) {
+      steps.fail(step, job, Attempts.GIVEN_UP);
+    } else if (unended >= Attempts.SUSPECT && !turn.rested) {
+      var rest = Attempts.rest(job, unended);
+      LOG.warn(
+          "step {} of job {} did not end {} times, and goes on in {} s",
+          step,
+          job.id(),
+          unended,
+          rest.toSeconds());
+      turn.rested = true;
+      turn.nextAt = nanoTime.getAsLong() + rest.toNanos();
+    } else {
+      turn.outlived = false;
+      try {
+        attempts.begin(job, step, unended);
+        take(turn, steps);
+      } catch (RuntimeException | InterruptedException ended) {
+        end(turn);
+        throw ended;
+      }
+      end(turn);
+    }
+  }
+
+  private void end(Turn turn) {
+    turn.outlived = true;
+    try {
+      attempts.end(turn.due.job());
+    } catch (RuntimeException unavailable) {
+      LOG.debug("the end of a step was not stored: {}", Reason.of(unavailable));
     }
   }
 
@@ -303,6 +370,9 @@ public final class JobRunner implements AutoCloseable {
       for (var turn : last) {
         turn.thread.join(Duration.ofNanos(Math.max(0, end - System.nanoTime())));
       }
+      // A stop is no crash, also for a step that takes longer than the stop may.
+      var late = last.stream().filter(turn -> turn.thread.isAlive()).toList();
+      Thread.ofVirtual().name("coffer-job").start(() -> late.forEach(this::end)).join(NOTE_TIME);
     } catch (InterruptedException hurried) {
       Thread.currentThread().interrupt();
     }

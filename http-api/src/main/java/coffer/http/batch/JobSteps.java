@@ -29,6 +29,9 @@ record JobSteps(JobResources shared, JobRequest request, Role role, Stop stop) {
   /** The most tasks of an account's unfinished jobs, which the index of every node holds. */
   static final long TASKS_MAX = 100_000_000;
 
+  /** Nearly twice the rows of a spreadsheet. */
+  private static final long EMPTY_ROWS_MAX = 2_000_000;
+
   /** What the reading of a page counts as. */
   private static final long PAGE_COST_BYTES = 1 << 20;
 
@@ -121,7 +124,12 @@ record JobSteps(JobResources shared, JobRequest request, Role role, Stop stop) {
         var rows = jobs().tasks(begun).append(before.total(), page.tasks());
         long bytes =
             rows.stream().mapToLong(row -> Objects.requireNonNull(row.value()).length).sum();
-        var after = before.listed(page.tasks().size(), bytes, page.next());
+        var after = before.listed(page, bytes);
+        if (after.countedEmptyRows() > EMPTY_ROWS_MAX) {
+          throw new JobException(
+              "InvalidManifestContent",
+              "The manifest has more than 2 million empty rows. Remove them.");
+        }
         requireRoom(begun, after);
         job =
             jobs()
@@ -206,7 +214,10 @@ record JobSteps(JobResources shared, JobRequest request, Role role, Stop stop) {
   }
 
   private Optional<Job> move(Job job, Predicate<JobStatus> from, JobStatus to) {
-    return change(job, stored -> from.test(stored.status()), stored -> stored.in(to, now()));
+    return change(
+        job,
+        stored -> from.test(stored.status()),
+        stored -> stored.status() == to ? stored : stored.in(to, now()));
   }
 
   private Optional<Job> change(Job job, Predicate<Job> condition, UnaryOperator<Job> change) {

@@ -32,15 +32,25 @@ public record Job(
    * @param reason given with the last UpdateJobStatus; may be empty
    * @param suspendedMillis 0 if the job has never waited for a confirmation
    * @param endedMillis 0 until it has ended
+   * @param begun null unless a step is being taken, or its node has ended during it
    */
   public record State(
       JobStatus status,
       String reason,
       long suspendedMillis,
       long endedMillis,
-      List<Cause> failures) {
-    public static final State NEW = new State(JobStatus.New, "", 0, 0, List.of());
+      List<Cause> failures,
+      @Nullable Begun begun) {
+    public static final State NEW = new State(JobStatus.New, "", 0, 0, List.of(), null);
   }
+
+  /**
+   * A step that was begun and has not ended.
+   *
+   * @param place names the step and the progress from which it went on
+   * @param times in a row that it was begun there
+   */
+  public record Begun(String place, int times) {}
 
   /** A FailureCode and its FailureReason. */
   public record Cause(String code, String reason) {
@@ -60,6 +70,7 @@ public record Job(
    * @param position where the reading of the manifest goes on: empty at its start, null after it
    * @param saved the generated manifest, once it is written
    * @param taskBytes the size of the stored tasks; null in rows that release 0.4.0 has written
+   * @param emptyRows of the manifest; null in rows of releases before 0.6.0
    */
   public record Progress(
       long total,
@@ -68,8 +79,9 @@ public record Job(
       long succeeded,
       long failed,
       long activeMillis,
-      @Nullable Long taskBytes) {
-    public static final Progress NONE = new Progress(0, "", null, 0, 0, 0, 0L);
+      @Nullable Long taskBytes,
+      @Nullable Long emptyRows) {
+    public static final Progress NONE = new Progress(0, "", null, 0, 0, 0, 0L, 0L);
 
     /** AWS's threshold applies from so many tasks on. */
     private static final int JUDGED_MIN = 1000;
@@ -88,23 +100,30 @@ public record Job(
       return taskBytes == null ? 0 : taskBytes;
     }
 
+    /** The empty rows of the manifest, as far as they have been counted. */
+    public long countedEmptyRows() {
+      return emptyRows == null ? 0 : emptyRows;
+    }
+
     /** With the next page of the manifest, which is stored in so many bytes. */
-    public Progress listed(int tasks, long bytes, Optional<String> next) {
+    public Progress listed(TaskSource.Page page, long bytes) {
       return new Progress(
-          total + tasks,
-          next.orElse(null),
+          total + page.tasks().size(),
+          page.next().orElse(null),
           saved,
           succeeded,
           failed,
           activeMillis,
-          countedBytes() + bytes);
+          countedBytes() + bytes,
+          countedEmptyRows() + page.emptyRows());
     }
 
     public Progress with(Manifest.Location written) {
       var file =
           new Saved(
               written.bucket(), written.key(), written.versionId().orElse(null), written.etag());
-      return new Progress(total, position, file, succeeded, failed, activeMillis, taskBytes);
+      return new Progress(
+          total, position, file, succeeded, failed, activeMillis, taskBytes, emptyRows);
     }
 
     /** With the results of the next tasks. */
@@ -117,7 +136,8 @@ public record Job(
           succeeded + good,
           failed + results.size() - good,
           activeMillis + millis,
-          taskBytes);
+          taskBytes,
+          emptyRows);
     }
   }
 
@@ -157,6 +177,18 @@ public record Job(
         account, id, operation, description, createdMillis, priority, tags, changed, progress);
   }
 
+  /** The job with another note of its step, or with none. */
+  public Job withBegun(@Nullable Begun begun) {
+    return with(
+        new State(
+            status(),
+            state.reason(),
+            state.suspendedMillis(),
+            state.endedMillis(),
+            state.failures(),
+            begun));
+  }
+
   /** The job in another status. */
   public Job in(JobStatus next, Instant now) {
     return in(next, state.reason(), state.failures(), now);
@@ -169,7 +201,8 @@ public record Job(
             reason,
             next == JobStatus.Suspended ? now.toEpochMilli() : state.suspendedMillis(),
             next.ended() ? now.toEpochMilli() : 0,
-            failures));
+            failures,
+            next.ended() ? null : state.begun()));
   }
 
   /**

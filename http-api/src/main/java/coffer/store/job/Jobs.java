@@ -124,6 +124,9 @@ public final class Jobs {
       if (found.isEmpty() || changed.isEmpty()) {
         return Optional.empty();
       }
+      if (pages.isEmpty() && changed.get() == found.get().value()) {
+        return changed;
+      }
       var writes = new ArrayList<>(pages);
       writes.add(
           new Write(found.get().rowId(), found.get().version(), codec.encode(changed.get())));

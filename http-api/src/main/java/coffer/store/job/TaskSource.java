@@ -14,12 +14,18 @@ public interface TaskSource extends AutoCloseable {
   /**
    * Some tasks, or none.
    *
+   * @param emptyRows the rows of a file that were passed over
    * @param next the position, of at most 8 KiB, at which another source of the same manifest goes
    *     on after these tasks, also on another node; empty after the last page
    */
-  record Page(List<Task> tasks, Optional<String> next) {
+  record Page(List<Task> tasks, int emptyRows, Optional<String> next) {
     public Page {
       tasks = List.copyOf(tasks);
+    }
+
+    /** The same rows, followed by a position. */
+    public Page before(Optional<String> position) {
+      return new Page(tasks, emptyRows, position);
     }
   }
 

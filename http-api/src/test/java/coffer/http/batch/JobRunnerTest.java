@@ -37,6 +37,8 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The runner with rows in memory, and with roles whose tasks only count. */
 final class JobRunnerTest {
@@ -60,9 +62,23 @@ final class JobRunnerTest {
     volatile int admittedMax = Integer.MAX_VALUE;
     volatile int assumedMax = Integer.MAX_VALUE;
     volatile boolean unavailable;
+    final AtomicInteger crashes = new AtomicInteger();
+    volatile boolean crashesInPreparation;
+
+    /** The number of started tasks at which the node ends. */
+    volatile IntPredicate crashesAt = _ -> false;
+
+    /** Ends the step's thread as the end of the process would: nothing more is stored. */
+    private void crash() {
+      Thread.currentThread().setUncaughtExceptionHandler((_, _) -> crashes.incrementAndGet());
+      throw new OutOfMemoryError("as if");
+    }
 
     @Override
     public void requireDestinations() {
+      if (crashesInPreparation) {
+        crash();
+      }
       if (unavailable) {
         throw new S3Exception(S3Error.ServiceUnavailable);
       }
@@ -78,6 +94,9 @@ final class JobRunnerTest {
 
     @Override
     public Optional<Callable<TaskResult>> admit(Task task) {
+      if (crashesAt.test(started.get())) {
+        crash();
+      }
       if (started.get() >= assumedMax) {
         throw new JobException("AccessDenied", "no role");
       }
@@ -118,8 +137,12 @@ final class JobRunnerTest {
   }
 
   private Job create(String account, int priority, int tasks) {
+    var rows = IntStream.range(0, tasks).mapToObj(key -> "data," + key + "\n");
+    return create(account, priority, rows.collect(joining()));
+  }
+
+  private Job create(String account, int priority, String csv) {
     var role = new FakeRole();
-    var csv = IntStream.range(0, tasks).mapToObj(key -> "data," + key + "\n").collect(joining());
     var body =
         """
         <CreateJobRequest><Operation><S3DeleteObjectTagging/></Operation>
@@ -328,5 +351,71 @@ final class JobRunnerTest {
     startRunner();
     assertEquals("ServiceUnavailable", ended(job).state().failures().getFirst().code());
     assertTrue(nanos.get() > Duration.ofMinutes(10).toNanos());
+  }
+
+  /** Runs until the condition holds, with a new runner after each crash of the job. */
+  private void restartingUntil(Job job, BooleanSupplier reached) {
+    while (!reached.getAsBoolean()) {
+      int crashes = role(job).crashes.get();
+      runners.clear();
+      startRunner();
+      until(() -> role(job).crashes.get() > crashes || reached.getAsBoolean());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void jobThatEndsItsNodeIsGivenUp(boolean inPreparation) {
+    var job = create(1);
+    role(job).crashesInPreparation = inPreparation;
+    role(job).crashesAt = _ -> true;
+    restartingUntil(job, () -> now(job).status().ended() || role(job).crashes.get() > 20);
+    assertEquals(JobStatus.Failed, now(job).status());
+    assertEquals(List.of(Attempts.GIVEN_UP), now(job).state().failures());
+    until(() -> role(job).crashes.get() >= Attempts.UNENDED_MAX);
+    assertEquals(Attempts.UNENDED_MAX, role(job).crashes.get());
+  }
+
+  @Test
+  void jobThatMakesProgressOutlastsAnyNumberOfCrashes() {
+    var job = create(20_000);
+    var doneAtCrash = new AtomicLong();
+    role(job).crashesAt =
+        _ -> {
+          long done = now(job).progress().done();
+          return role(job).crashes.get() < 8 && doneAtCrash.getAndSet(done) < done;
+        };
+    restartingUntil(job, () -> now(job).status().ended());
+    assertEquals(8, role(job).crashes.get());
+    assertEnd(job, JobStatus.Complete, 20_000, 0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void restartsAndElectionsAreNoCrashesEvenWithoutProgress(boolean restart) {
+    var job = create(1);
+    role(job).admittedMax = 0;
+    startRunner();
+    for (int round = 0; round < 2 * Attempts.UNENDED_MAX; round++) {
+      leads = true;
+      until(() -> Attempts.unended(now(job), Schedule.Step.RUN) > 0);
+      leads = false;
+      if (restart) {
+        runners.removeFirst().close();
+        startRunner();
+      }
+      until(() -> now(job).state().begun() == null);
+    }
+    leads = true;
+    role(job).admittedMax = 1;
+    assertEnd(job, JobStatus.Complete, 1, 0);
+  }
+
+  @Test
+  void emptyRowsAreLimited() {
+    var job = create(ACCOUNT, 1, "data,0\n" + "\n".repeat(2_000_001));
+    startRunner();
+    var reason = ended(job).state().failures().getFirst().reason();
+    assertTrue(reason.contains("2 million empty rows"), reason);
   }
 }

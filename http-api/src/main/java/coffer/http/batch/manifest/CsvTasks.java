@@ -33,8 +33,7 @@ final class CsvTasks implements TaskSource {
   public Page next() {
     try {
       var page = tasks.page(rows, "");
-      return new Page(
-          page,
+      return page.before(
           rows.hasNext()
               ? Optional.of(Json.write(new Position(rows.place(), tasks.first())))
               : Optional.empty());

@@ -13,7 +13,6 @@ import java.security.DigestInputStream;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class InventoryTasks implements TaskSource {
   private final JobObjects objects;
-  private final InventoryFiles report;
+  private final JobObjects.Found listing;
   private final RowTasks tasks;
+  private InventoryFiles report;
   private Position position;
   private @Nullable Open open;
 
@@ -43,20 +43,23 @@ final class InventoryTasks implements TaskSource {
         saved
             .map(text -> Json.read(text, Position.class))
             .orElse(new Position(0, null, CsvRows.Place.START, null));
-    this.report =
-        InventoryFiles.read(ManifestObjects.pinned(manifest.location(), objects), objects);
+    this.listing = ManifestObjects.pinned(manifest.location(), objects);
+    this.report = InventoryFiles.read(listing, position.file(), objects);
     this.tasks = RowTasks.ofInventory(report.fields(), position.first());
   }
 
   @Override
   public Page next() {
-    if (report.files().isEmpty()) {
-      return new Page(List.of(), Optional.empty());
+    if (report.count() == 0) {
+      return new Page(List.of(), 0, Optional.empty());
     }
-    var file = report.files().get(position.file());
+    if (report.file(position.file()).isEmpty()) {
+      report = InventoryFiles.read(listing, position.file(), objects);
+    }
+    var file = report.file(position.file()).orElseThrow();
     var name = RowException.shown(file.key().substring(file.key().lastIndexOf('/') + 1));
     try {
-      var current = open == null ? open(file) : open;
+      var current = open == null ? open(file, name) : open;
       open = current;
       var page = tasks.page(current.rows(), " of " + name);
       if (current.rows().hasNext()) {
@@ -67,14 +70,14 @@ final class InventoryTasks implements TaskSource {
         close();
         position = new Position(position.file() + 1, null, CsvRows.Place.START, tasks.first());
       }
-      boolean more = position.file() < report.files().size();
-      return new Page(page, more ? Optional.of(Json.write(position)) : Optional.empty());
+      boolean more = position.file() < report.count();
+      return page.before(more ? Optional.of(Json.write(position)) : Optional.empty());
     } catch (IOException notGzip) {
       throw invalid("The inventory's file " + name + " is incomplete, or not in the gzip format.");
     }
   }
 
-  private Open open(InventoryFiles.File file) throws IOException {
+  private Open open(InventoryFiles.File file, String name) throws IOException {
     var etag = position.etag();
     var object =
         etag == null
@@ -85,7 +88,7 @@ final class InventoryTasks implements TaskSource {
     var packed = new DigestInputStream(ManifestObjects.read(object, 0, objects), Hashes.md5());
     InputStream outermost = packed;
     try {
-      outermost = new GZIPInputStream(packed, 16 << 10);
+      outermost = new UnpackedFile(packed, name, UnpackedFile.BYTES_MAX);
       outermost.skipNBytes(position.place().offset());
       return new Open(
           object.location().etag(), packed, outermost, new CsvRows(outermost, position.place()));

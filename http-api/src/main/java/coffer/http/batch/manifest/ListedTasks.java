@@ -61,7 +61,7 @@ final class ListedTasks implements TaskSource {
             .map(one -> new Task(bucket.name(), one.key(), Optional.of(one.versionId())))
             .toList();
     boolean more = position.prefix() < prefixes.size();
-    return new Page(tasks, more ? Optional.of(Json.write(position)) : Optional.empty());
+    return new Page(tasks, 0, more ? Optional.of(Json.write(position)) : Optional.empty());
   }
 
   private void advance(Optional<String> key, Optional<String> version) {

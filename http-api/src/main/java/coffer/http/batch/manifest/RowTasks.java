@@ -19,6 +19,9 @@ final class RowTasks {
   private static final int REPORT_COLUMNS = 7;
   private static final Set<String> TASK_STATUSES = Set.of("succeeded", "failed");
 
+  /** A page ends after so many bytes of rows, which is what its reading is paced as. */
+  private static final int PAGE_BYTES = 1 << 20;
+
   private final List<Field> fields;
   private final int required;
   private final Optional<String> absentVersion;
@@ -56,13 +59,17 @@ final class RowTasks {
   }
 
   /**
-   * Reads a page of rows; empty ones count, but have no task.
+   * Reads a page of rows, and leaves its position to the caller.
    *
    * @param file follows the line number in the reason of a failure
    */
-  List<Task> page(CsvRows rows, String file) throws IOException {
+  TaskSource.Page page(CsvRows rows, String file) throws IOException {
     var tasks = new ArrayList<Task>();
-    for (int count = 0; count < TaskSource.PAGE_TASKS_MAX && rows.hasNext(); count++) {
+    long end = rows.place().offset() + PAGE_BYTES;
+    int count = 0;
+    for (;
+        count < TaskSource.PAGE_TASKS_MAX && rows.place().offset() < end && rows.hasNext();
+        count++) {
       long line = rows.place().line();
       try {
         var cells = rows.next();
@@ -73,7 +80,7 @@ final class RowTasks {
         throw ManifestObjects.invalid("Line " + line + file + ": " + wrong.getMessage());
       }
     }
-    return tasks;
+    return new TaskSource.Page(tasks, count - tasks.size(), Optional.empty());
   }
 
   /** So that a completion report can be the next manifest as it is. */

@@ -9,6 +9,7 @@ import coffer.http.fakes.InMemoryJobObjects;
 import coffer.store.job.JobException;
 import coffer.store.job.Manifest;
 import coffer.store.job.Task;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -119,5 +120,57 @@ final class InventoryTasksTest {
     assertFails("\"Parquet\", not CSV", json.replace("CSV", "Parquet"));
     assertFails("Bucket and Key once", json("Bucket, Size"));
     assertFails("lacks the list files", json.replace("\"files\"", "\"Files\""));
+  }
+
+  private String listing(String entry, int count) {
+    return json("Bucket, Key").replace("[]", "[" + (entry + ",").repeat(count - 1) + entry + "]");
+  }
+
+  @Test
+  void listOfFilesIsLimited() {
+    assertFails("lacks key", listing("{}", 2_790_000));
+    assertFails("lacks key", listing("[{\"key\":\"a\"}]", 1));
+    assertFails("100,000 files", listing("{\"key\":\"a\"}", InventoryFiles.FILES_MAX + 1));
+    assertFails("too long", listing("{\"key\":\"" + "a".repeat(3000) + "\"}", 1));
+    assertFails("16 levels", listing("{\"other\":" + "[".repeat(100_000), 1));
+    assertFails("has key twice", listing("{\"key\":\"a\",\"key\":\"b\"}", 1));
+    assertFails("not valid JSON", listing("{\"key\":\"a\"}", 2).replace("]}", ""));
+  }
+
+  @Test
+  void onlyAWindowOfFilesIsKept() throws IOException {
+    var files = new byte[InventoryFiles.WINDOW_FILES + 2][];
+    for (int number = 0; number < files.length; number++) {
+      files[number] = gzip(rows(number, number + 1));
+    }
+    var manifest = manifest(json("Bucket, Key, Size", files));
+    var found = objects.find(InMemoryJobObjects.BUCKET, "manifest.json", Optional.empty());
+    assertEquals(
+        InventoryFiles.WINDOW_FILES, InventoryFiles.read(found, 1, objects).window().size());
+    assertEquals(
+        IntStream.range(0, files.length).mapToObj(number -> "a " + number).toList(),
+        objects.tasks(manifest).stream().map(Task::key).toList());
+  }
+
+  @Test
+  void whatAFileUnpacksToIsLimited() throws IOException {
+    var empty = new String[5000];
+    Arrays.fill(empty, "");
+    assertFails("100 empty gzip members", json("Bucket, Key", gzip(empty)));
+    assertFails("longer than 64 KiB", json("Bucket, Key", gzip("a".repeat(1 << 20))));
+    var packed = gzip("a".repeat(600), "", "a".repeat(400));
+    try (var fits = new UnpackedFile(new ByteArrayInputStream(packed), "f", 1000);
+        var larger = new UnpackedFile(new ByteArrayInputStream(packed), "f", 999)) {
+      assertEquals(1000, fits.readAllBytes().length);
+      assertThrows(JobException.class, larger::readAllBytes);
+    }
+  }
+
+  @Test
+  void pageOfLongRowsEndsEarly() throws IOException {
+    var manifest = manifest(json("Bucket, Key", gzip((" ".repeat(60_000) + "\n").repeat(40))));
+    try (var source = Manifests.open(manifest, Optional.empty(), objects)) {
+      assertEquals(18, source.next().emptyRows());
+    }
   }
 }
