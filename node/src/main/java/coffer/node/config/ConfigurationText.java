@@ -7,7 +7,6 @@ import coffer.kms.stage.Reason;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigIncludeContext;
 import com.typesafe.config.ConfigIncluder;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigParseOptions;
@@ -38,6 +37,7 @@ import org.slf4j.LoggerFactory;
 final class ConfigurationText {
   private static final Logger LOG = LoggerFactory.getLogger(ConfigurationText.class);
   private static final long BYTES_MAX = 16 << 20;
+  private static final int LEVELS_MAX = 64;
   private static final Pattern NAME = Pattern.compile("^[\\s{,]*\"?([A-Za-z-]{1,40})");
   private static final Pattern RESERVED = Pattern.compile("Reserved character '(.)'");
   private static final Pattern MARK = Pattern.compile("(?:got|token:) '([:=,{}\\[\\]+])'");
@@ -59,8 +59,27 @@ final class ConfigurationText {
   static Config parse(Path file) {
     var read = read(file);
     try {
-      return read.parsed()
-          .resolve(ConfigResolveOptions.defaults().appendResolver(new UsualCredentials()));
+      var parsed = read.parsed(new Includes(file, BYTES_MAX, ConfigurationText::included));
+      if (!parsed.isResolved() && Substitutions.resolvedChars(parsed.root()) > BYTES_MAX) {
+        throw new StartException(
+            "the configuration file " + file + " is larger than 16 MiB with its ${substitutions}");
+      }
+      return parsed.resolve(ConfigResolveOptions.defaults().appendResolver(new UsualCredentials()));
+    } catch (ConfigException malformed) {
+      throw read.invalid(malformed);
+    } catch (StackOverflowError endless) {
+      // The library follows each link of a chain by recursion.
+      throw new StartException(
+          "the configuration file "
+              + file
+              + " has too long a chain of ${substitutions}, += or includes");
+    }
+  }
+
+  private static ConfigObject included(Path file, ConfigIncluder includer) {
+    var read = read(file);
+    try {
+      return read.parsed(includer).root();
     } catch (ConfigException malformed) {
       throw read.invalid(malformed);
     }
@@ -93,13 +112,19 @@ final class ConfigurationText {
     }
   }
 
-  private Config parsed() {
+  private Config parsed(ConfigIncluder includer) {
+    var tooDeep = Brackets.lineDeeperThan(LEVELS_MAX, text);
+    if (tooDeep.isPresent()) {
+      throw new StartException(
+          "the configuration file %s, line %d: more than %d levels of brackets and dots"
+              .formatted(file, tooDeep.getAsInt(), LEVELS_MAX));
+    }
     var name = file.getFileName().toString().toLowerCase(Locale.ROOT);
     var options =
         ConfigParseOptions.defaults()
             .setOriginDescription(file.toString())
             .setSyntax(name.endsWith(".properties") ? ConfigSyntax.PROPERTIES : ConfigSyntax.CONF)
-            .setIncluder(new RelativeIncluder(file));
+            .setIncluder(includer);
     return ConfigFactory.parseString(text, options);
   }
 
@@ -115,28 +140,6 @@ final class ConfigurationText {
     @Override
     public ConfigResolver withFallback(ConfigResolver fallback) {
       return this;
-    }
-  }
-
-  /** Resolves included files relative to the including file. */
-  private record RelativeIncluder(Path file) implements ConfigIncluder {
-    @Override
-    public ConfigIncluder withFallback(ConfigIncluder fallback) {
-      return this;
-    }
-
-    @Override
-    public ConfigObject include(ConfigIncludeContext context, String what) {
-      var included = file.resolveSibling(UserPath.of(what));
-      if (!Files.isRegularFile(included)) {
-        return ConfigFactory.parseFileAnySyntax(included.toFile(), context.parseOptions()).root();
-      }
-      var read = read(included);
-      try {
-        return read.parsed().root();
-      } catch (ConfigException malformed) {
-        throw read.invalid(malformed);
-      }
     }
   }
 
@@ -192,6 +195,9 @@ final class ConfigurationText {
   }
 
   private String cause(String message) {
+    if (message.contains("part of a cycle")) {
+      return "a ${substitution} refers to itself";
+    }
     if (message.contains("Could not resolve")) {
       return find(SUBSTITUTION, message).map(Matcher::group).orElse("a ${NAME}")
           + " is not set in the environment";
