@@ -2,8 +2,7 @@ package coffer.audit;
 
 import coffer.logfile.LogQueue;
 import coffer.logfile.Rotation;
-import com.fasterxml.jackson.core.JacksonException;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import coffer.store.text.JsonLine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +28,6 @@ public final class AuditLog implements Audit, AutoCloseable {
   private static final long SHARE_BYTES_MIN = 8L << 20;
   private static final long SHARE_BYTES_UNKNOWN = 4L << 30;
 
-  private final ObjectMapper json = new ObjectMapper();
   private final AuditWriter files;
   private final AnonymousRecords anonymous;
   private final LogQueue<byte[]> queue;
@@ -71,7 +69,7 @@ public final class AuditLog implements Audit, AutoCloseable {
   @Override
   public void record(Map<String, Object> record) {
     if (AnonymousRecords.includes(record)) {
-      var line = line(AnonymousRecords.shortened(record));
+      var line = JsonLine.bytes(AnonymousRecords.shortened(record));
       if (anonymous.admit(line.length)) {
         queue.put(line);
       }
@@ -83,22 +81,14 @@ public final class AuditLog implements Audit, AutoCloseable {
         shortened.put(name, AnonymousRecords.shortened(text, TEXT_CHARS_MAX));
       }
     }
-    var line = line(shortened);
+    var line = JsonLine.bytes(shortened);
     anonymous.earn(line.length);
     queue.put(line);
   }
 
-  private byte[] line(Map<String, Object> record) {
-    try {
-      return json.writeValueAsBytes(record);
-    } catch (JacksonException notJson) {
-      throw new IllegalArgumentException("an audit record holds JSON values only", notJson);
-    }
-  }
-
   /** Records how many anonymous calls were left out since the last such record, if any. */
   public void countOmitted() {
-    anonymous.count(false).map(this::line).ifPresent(queue::put);
+    anonymous.count(false).map(JsonLine::bytes).ifPresent(queue::put);
   }
 
   /** Number of records that could not be written. */
@@ -108,7 +98,7 @@ public final class AuditLog implements Audit, AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    anonymous.count(true).map(this::line).ifPresent(queue::offer);
+    anonymous.count(true).map(JsonLine::bytes).ifPresent(queue::offer);
     queue.close();
     files.close();
   }

@@ -1,6 +1,7 @@
 package coffer.store.event;
 
 import coffer.store.identity.CanonicalId;
+import coffer.store.text.JsonLine;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URLEncoder;
@@ -24,19 +25,19 @@ public final class EventMessage {
     var event = entry.event();
     var message = JsonNodeFactory.instance.objectNode();
     if (event.type() == EventType.TEST) {
-      return message
+      message
           .put("Service", "Amazon S3")
           .put("Event", "s3:TestEvent")
           .put("Time", TIME.format(event.time()))
           .put("Bucket", event.bucket().name())
           .put("RequestId", event.origin().requestId())
-          .put("HostId", Origin.hostId(event.origin().requestId()))
-          .toString();
+          .put("HostId", Origin.hostId(event.origin().requestId()));
+      return JsonLine.text(message);
     }
     var record = addRecord(message, event, version(event.type()), "aws:s3");
     record.put("eventName", event.type().eventName());
     addDetails(record, entry, formEncoded(event.key()).replace("%2F", "/"));
-    return message.toString();
+    return JsonLine.text(message);
   }
 
   /** The message as MinIO posts it to a webhook. That of a test has no records. */
@@ -52,14 +53,14 @@ public final class EventMessage {
     } else {
       addMinioRecord(message, entry, formEncoded(event.key()));
     }
-    return message.toString();
+    return JsonLine.text(message);
   }
 
   /** The message as MinIO sends it to a listener, who gets the key as it is. */
   public static String listened(Entry entry) {
     var message = JsonNodeFactory.instance.objectNode();
     addMinioRecord(message, entry, entry.event().key());
-    return message.toString();
+    return JsonLine.text(message);
   }
 
   private static void addMinioRecord(ObjectNode message, Entry entry, String key) {
