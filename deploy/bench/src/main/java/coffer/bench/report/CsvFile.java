@@ -6,6 +6,7 @@ import coffer.bench.turn.Turn;
 import coffer.bench.wire.Endpoint;
 import coffer.bench.wire.Target;
 import coffer.bench.work.Case;
+import coffer.store.text.Csv;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,10 +94,11 @@ public final class CsvFile {
         new ArrayList<Object>(
             List.of(
                 time,
-                target.name(),
-                target.endpoints().stream()
-                    .map(Endpoint::toString)
-                    .collect(Collectors.joining(" ")),
+                Csv.text(target.name()),
+                Csv.text(
+                    target.endpoints().stream()
+                        .map(Endpoint::toString)
+                        .collect(Collectors.joining(" "))),
                 target.encryption().word(),
                 where.nodes() == 0 ? "" : where.nodes(),
                 where.objects() == 0 ? "" : where.objects(),
@@ -114,15 +116,11 @@ public final class CsvFile {
     cells.add(decimal(shares.ceilingRate()));
     cells.add(decimal(shares.limitRate()));
     cells.add(decimal(shares.limitCpuMicros()));
-    return cells.stream().map(cell -> quoted(cell.toString())).collect(Collectors.joining(","));
+    return cells.stream().map(Object::toString).collect(Collectors.joining(","));
   }
 
   private static String decimal(double value) {
     return Double.isNaN(value) ? "" : String.format(Locale.ROOT, "%.3f", value);
-  }
-
-  private static String quoted(String cell) {
-    return cell.matches("[^,\"\r\n]*") ? cell : '"' + cell.replace("\"", "\"\"") + '"';
   }
 
   private void append(String line) throws IOException {

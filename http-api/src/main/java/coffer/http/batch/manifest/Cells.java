@@ -4,6 +4,7 @@ import static coffer.http.batch.manifest.RowException.shown;
 
 import coffer.store.job.Task;
 import coffer.store.text.Ascii;
+import coffer.store.text.Csv;
 import coffer.store.text.PercentCoding;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
@@ -15,22 +16,6 @@ import java.util.regex.Pattern;
  */
 public final class Cells {
   private static final int BYTES_MAX = 1024;
-  private static final String MONTH =
-      "(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]{0,6}";
-
-  /** What spreadsheets take for a number, a percentage, a date or a truth value. */
-  private static final Pattern CONVERTED =
-      Pattern.compile(
-          "[%\\d.][\\d./e-]*|true|false|[\\d./-]+"
-              + MONTH
-              + "[\\d./-]*|"
-              + MONTH
-              + "[./-]?\\d[\\d./-]*",
-          Pattern.CASE_INSENSITIVE);
-
-  /** The numbers that they write back as they were. */
-  private static final Pattern KEPT = Pattern.compile("0|[1-9]\\d{0,10}");
-
   private static final Pattern ROUNDED = Pattern.compile("-?\\d(?:[.,]\\d+)?E\\+\\d\\d+");
 
   private Cells() {}
@@ -39,26 +24,9 @@ public final class Cells {
   public static String of(Task task) {
     return task.bucket()
         + ","
-        + encode(task.key())
+        + Csv.name(task.key())
         + ","
-        + task.versionId().map(Cells::encode).orElse("");
-  }
-
-  /** Of the signs that begin a formula, percent-encoding leaves only the minus. */
-  static String encode(String text) {
-    var cell = PercentCoding.encode(text, true);
-    if (cell.startsWith("-")) {
-      cell = escaped('-') + cell.substring(1);
-    }
-    int last = cell.length() - 1;
-    boolean endsEscaped = last >= 2 && cell.charAt(last - 2) == '%';
-    return !endsEscaped && CONVERTED.matcher(cell).matches() && !KEPT.matcher(cell).matches()
-        ? cell.substring(0, last) + escaped(cell.charAt(last))
-        : cell;
-  }
-
-  private static String escaped(char ascii) {
-    return "%%%02X".formatted((int) ascii);
+        + task.versionId().map(Csv::name).orElse("");
   }
 
   /** Characters that were not encoded stand for themselves, where nothing else can be meant. */

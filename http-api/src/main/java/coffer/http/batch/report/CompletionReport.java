@@ -7,6 +7,7 @@ import coffer.store.job.Destination;
 import coffer.store.job.JobObjects;
 import coffer.store.job.Report;
 import coffer.store.job.TaskResult;
+import coffer.store.text.Csv;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Iterator;
@@ -14,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -31,10 +31,6 @@ public final class CompletionReport {
   private static final int MESSAGE_CHARS_MAX = 8192;
   private static final RowFiles.Format CSV =
       new RowFiles.Format("text/csv", UnaryOperator.identity());
-  private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}]");
-
-  /** Messages can quote keys, and in many languages spreadsheets begin a cell at a semicolon. */
-  private static final Pattern FORMULA = Pattern.compile("(?:^|(?<=;))(?=[ \"]*[=+@-])");
 
   private CompletionReport() {}
 
@@ -106,13 +102,6 @@ public final class CompletionReport {
   }
 
   private static String text(String any) {
-    var line =
-        CONTROL
-            .matcher(any.substring(0, Math.min(any.length(), MESSAGE_CHARS_MAX)))
-            .replaceAll(" ");
-    var inert = FORMULA.matcher(line).replaceAll("'");
-    return inert.contains(",") || inert.contains("\"")
-        ? '"' + inert.replace("\"", "\"\"") + '"'
-        : inert;
+    return Csv.text(any.substring(0, Math.min(any.length(), MESSAGE_CHARS_MAX)));
   }
 }

@@ -7,7 +7,7 @@ import coffer.store.encryption.SseAlgorithm;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.Objects;
 import coffer.store.object.Objects.ListedVersion;
-import coffer.store.text.PercentCoding;
+import coffer.store.text.Csv;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -149,8 +149,8 @@ final class InventoryRows {
   }
 
   private void start(StringBuilder text, String key) {
-    text.append('"').append(bucket.name()).append('"');
-    value(text, PercentCoding.encode(key, true));
+    text.append(Csv.quoted(bucket.name()));
+    value(text, Csv.name(key));
   }
 
   private StringBuilder end(StringBuilder text, Optional<ObjectInfo> object, Instant modified) {
@@ -165,9 +165,8 @@ final class InventoryRows {
     return text.append('\n');
   }
 
-  /** No value has quotes. */
   private static void value(StringBuilder text, String value) {
-    text.append(",\"").append(value).append('"');
+    text.append(',').append(Csv.quoted(value));
   }
 
   private static ByteString bytes(StringBuilder text) {

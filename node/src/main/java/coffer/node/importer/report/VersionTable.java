@@ -2,7 +2,7 @@ package coffer.node.importer.report;
 
 import coffer.kms.stage.Reason;
 import coffer.node.config.StartException;
-import coffer.store.text.PercentCoding;
+import coffer.store.text.Csv;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -47,16 +47,11 @@ public final class VersionTable implements AutoCloseable {
   public void add(String bucket, String key, String oldId, String newId) {
     if (file.isPresent() && !oldId.equals(newId)) {
       try {
-        rows.write(String.join(",", bucket, field(key), field(oldId), newId) + "\n");
+        rows.write(String.join(",", bucket, Csv.name(key), Csv.name(oldId), newId) + "\n");
       } catch (IOException failed) {
         throw unwritable(failed);
       }
     }
-  }
-
-  private static String field(String text) {
-    var encoded = PercentCoding.encode(text, true);
-    return encoded.startsWith("-") ? "%2D" + encoded.substring(1) : encoded;
   }
 
   /** Replaces the table of an earlier run. */
