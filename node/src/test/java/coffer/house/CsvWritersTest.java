@@ -20,7 +20,6 @@ final class CsvWritersTest {
   private static final Set<String> WITHOUT_CELLS =
       Set.of(
           "CaseRunner.java",
-          "Csv.java",
           "CsvRows.java",
           "ImportCommand.java",
           "InventoryReport.java",
