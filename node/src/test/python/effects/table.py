@@ -262,7 +262,7 @@ TASKS = {
     # These work for a request, whose route has the effects.
     """kms/actor/KmsActor kms/key/CalculationThreads http/s3/operation/DigestThreads http/sqs/SqsEndpoint http/control/JobCalls
        node/replication/SiteTrial node/object/filesystem/FileThreads node/start/event/ForwardedMessages
-       node/object/Rewrapping node/start/ClientServices:review-of-listeners node/start/NodeHolds:*
+       http/wire/DocumentThreads node/object/Rewrapping node/start/ClientServices:review-of-listeners node/start/NodeHolds:*
        node/start/event/ListenerFeed:events-for-listeners""": {},
     # These touch nothing of an account.
     """worker/Worker node/peer/* node/runtime/* node/bucket/StandaloneBuckets node/start/Announcer:* node/start/event/EventTasks

@@ -40,7 +40,7 @@ final class ThreadsTest {
           "the workers themselves",
           "worker/Worker",
           "a pool that computes for requests",
-          "DigestThreads CalculationThreads CodingResources",
+          "DigestThreads DocumentThreads CalculationThreads CodingResources",
           "a pool or queue for the I/O of requests",
           """
           SerialExecutor StalledTaskWatcher FileThreads JournalMover DelayedFsync LogMirror VotedTerm

@@ -24,7 +24,12 @@ public final class ParseErrors extends ParsingErrorHandler {
     var refused =
         switch (status.intValue()) {
           case 413 -> new S3Exception(S3Error.EntityTooLarge);
-          case 414 -> new S3Exception(S3Error.InvalidURI);
+          case 414 ->
+              new S3Exception(
+                  S3Error.InvalidURI,
+                  "The request target has more than "
+                      + WireSettings.URI_CHARS_MAX
+                      + " characters.");
           case 431 -> new S3Exception(S3Error.RequestHeaderSectionTooLarge);
           case 501 -> new S3Exception(S3Error.MethodNotAllowed);
           default -> invalid(error.summary());

@@ -18,7 +18,7 @@ final class WireSettings {
   /**
    * A percent-encoded key of 1,024 bytes takes up to 3,072 characters; presigned URLs add 2 KiB.
    */
-  private static final int URI_CHARS_MAX = 16 * 1024;
+  static final int URI_CHARS_MAX = 16 * 1024;
 
   /** 2 KB of user metadata can be 700 headers with values. */
   static final int HEADERS_MAX = 768;

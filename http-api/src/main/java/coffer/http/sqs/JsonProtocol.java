@@ -1,6 +1,7 @@
 package coffer.http.sqs;
 
 import coffer.http.iam.StsError;
+import coffer.http.wire.JsonBodies;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
 import coffer.iam.operation.Fields;
@@ -24,7 +25,7 @@ record JsonProtocol(S3Request request) implements Protocol {
   static final String TARGET_PREFIX = "AmazonSQS.";
 
   private static final JsonMapper JSON =
-      JsonMapper.builder()
+      JsonMapper.builder(JsonBodies.limited())
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .build();
@@ -38,7 +39,7 @@ record JsonProtocol(S3Request request) implements Protocol {
         return new Asked(target.substring(target.indexOf('.') + 1), new Parameters(members));
       }
     } catch (IOException malformed) {
-      // Refused below; the parser's message would quote the request.
+      throw new SqsException(SqsError.SerializationException, JsonBodies.problem(malformed));
     }
     throw new SqsException(SqsError.SerializationException, "The request is not a JSON object.");
   }

@@ -16,13 +16,21 @@ import java.util.concurrent.atomic.AtomicLong;
  *
  * <p>Some services require the hash of the body to verify the signature, so that the sender is
  * unauthenticated until the body has been read. Such bodies may use only half of the budget, and
- * have a queue of their own. Thread-safe.
+ * have a queue of their own.
+ *
+ * <p>The rare body of more than 2 MiB would take all of a small node's budget. Such bodies wait for
+ * a further {@link #BODY_BYTES_MAX}, so that they delay only each other. Thread-safe.
  */
 public final class BodyBufferBudget {
   private static final Duration WAIT_MAX = Duration.ofSeconds(10);
 
-  /** The largest buffered body has 2 MiB, and unverified senders get half of the budget. */
-  private static final long BYTES_MIN = 4L * 1024 * 1024;
+  /** The largest buffered body. 1,000 keys of 1,024 quotation marks have 6 MiB in XML. */
+  public static final int BODY_BYTES_MAX = 8 << 20;
+
+  private static final long ORDINARY_BYTES_MAX = 2 << 20;
+
+  /** Unverified senders get half of the budget. */
+  private static final long BYTES_MIN = 2 * ORDINARY_BYTES_MAX;
 
   /** The budget of this process. */
   public static final BodyBufferBudget SHARED =
@@ -40,6 +48,9 @@ public final class BodyBufferBudget {
   private final Duration waitMax;
   private final ReservationQueue verified;
   private final ReservationQueue unverified;
+  private final ReservationQueue oversized =
+      new ReservationQueue(
+          new AtomicLong(BODY_BYTES_MAX), 0, () -> new S3Exception(S3Error.SlowDown));
 
   /**
    * @param bytes the size of the budget
@@ -57,12 +68,20 @@ public final class BodyBufferBudget {
    * fails with SlowDown otherwise.
    */
   public CompletionStage<Void> reserve(long bytes, Sender sender) {
+    if (bytes > ORDINARY_BYTES_MAX) {
+      return oversized.reserve(bytes, waitMax);
+    }
     return (sender == Sender.VERIFIED ? verified : unverified).reserve(bytes, waitMax);
   }
 
+  /** Ends a reservation of exactly this size. */
   public void release(long bytes) {
-    verified.release(bytes);
-    unverified.grant();
+    if (bytes > ORDINARY_BYTES_MAX) {
+      oversized.release(bytes);
+    } else {
+      verified.release(bytes);
+      unverified.grant();
+    }
   }
 
   /** The amount that is not reserved. */

@@ -7,6 +7,7 @@ import coffer.http.wire.BodyBufferBudget.Sender;
 import coffer.kms.stage.Timeline;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -28,13 +29,29 @@ public sealed interface Entity {
   /**
    * Reads a small body completely. Fails with MaxMessageLengthExceeded if it exceeds {@code
    * maxBytes}, with SlowDown if there is not enough {@linkplain BodyBufferBudget memory}, and with
-   * RequestTimeout if it takes too long.
+   * RequestTimeout if it takes too long. The dependents of a long body's stage run on the {@link
+   * DocumentThreads}, and must not block.
+   *
+   * @param used the memory stays reserved while the dependents run, and until this stage completes
    */
-  CompletionStage<byte[]> collect(int maxBytes, Sender sender);
+  CompletionStage<byte[]> collect(int maxBytes, Sender sender, CompletionStage<?> used);
+
+  /** Reads a small body of which little is kept after it has been parsed. */
+  default CompletionStage<byte[]> collect(int maxBytes, Sender sender) {
+    return collect(maxBytes, sender, CompletableFuture.completedFuture(true));
+  }
 
   /** Reads a small body of an authenticated sender completely. */
   default CompletionStage<byte[]> collect(int maxBytes) {
     return collect(maxBytes, Sender.VERIFIED);
+  }
+
+  /** The refusal of a body that has more than {@code maxBytes}. */
+  static S3Exception tooLong(int maxBytes) {
+    return new S3Exception(
+        S3Error.MaxMessageLengthExceeded,
+        S3Error.MaxMessageLengthExceeded.message(),
+        Map.of("MaxMessageLengthBytes", Integer.toString(maxBytes)));
   }
 
   /** A complete body. */
@@ -48,9 +65,9 @@ public sealed interface Entity {
     }
 
     @Override
-    public CompletionStage<byte[]> collect(int maxBytes, Sender sender) {
+    public CompletionStage<byte[]> collect(int maxBytes, Sender sender, CompletionStage<?> used) {
       return content.size() > maxBytes
-          ? CompletableFuture.failedFuture(new S3Exception(S3Error.MaxMessageLengthExceeded))
+          ? CompletableFuture.failedFuture(tooLong(maxBytes))
           : CompletableFuture.completedFuture(content.toArrayUnsafe());
     }
   }
@@ -78,14 +95,18 @@ public sealed interface Entity {
     }
 
     @Override
-    public CompletionStage<byte[]> collect(int maxBytes, Sender sender) {
-      return collect(maxBytes, sender, BodyBufferBudget.SHARED, COLLECTED_MIN);
+    public CompletionStage<byte[]> collect(int maxBytes, Sender sender, CompletionStage<?> used) {
+      return collect(maxBytes, sender, used, BodyBufferBudget.SHARED, COLLECTED_MIN);
     }
 
     CompletionStage<byte[]> collect(
-        int maxBytes, Sender sender, BodyBufferBudget memory, Duration collectedMin) {
+        int maxBytes,
+        Sender sender,
+        CompletionStage<?> used,
+        BodyBufferBudget memory,
+        Duration collectedMin) {
       if (length.orElse(0) > maxBytes) {
-        return CompletableFuture.failedFuture(new S3Exception(S3Error.MaxMessageLengthExceeded));
+        return CompletableFuture.failedFuture(tooLong(maxBytes));
       }
       int size = (int) length.orElse(maxBytes);
       var timeMax = collectedMin.plusSeconds(size / BYTES_PER_SECOND_MIN);
@@ -98,6 +119,7 @@ public sealed interface Entity {
                   collected.completeExceptionally(refused);
                 } else {
                   into(collected, size, timeMax)
+                      .thenCompose(end -> used)
                       .whenComplete((end, failure) -> memory.release(size));
                 }
               });
@@ -116,11 +138,12 @@ public sealed interface Entity {
                     .runForeach(content::add, materializer)
                     .thenApply(done -> content.bytes());
               })
-          .handle(
-              (content, failure) ->
-                  failure == null
-                      ? collected.complete(content)
-                      : collected.completeExceptionally(refusal(S3Errors.cause(failure))));
+          .thenCompose(
+              content ->
+                  CompletableFuture.supplyAsync(
+                      () -> collected.complete(content), DocumentThreads.forLength(content.length)))
+          .exceptionally(
+              failure -> collected.completeExceptionally(refusal(S3Errors.cause(failure))));
     }
 
     private static Throwable refusal(Throwable failure) {
@@ -141,7 +164,7 @@ public sealed interface Entity {
 
     private void add(ByteString piece) {
       if (piece.size() > bytes.length - filled) {
-        throw new S3Exception(S3Error.MaxMessageLengthExceeded);
+        throw tooLong(bytes.length);
       }
       System.arraycopy(piece.toArrayUnsafe(), 0, bytes, filled, piece.size());
       filled += piece.size();

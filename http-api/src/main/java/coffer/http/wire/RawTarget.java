@@ -40,7 +40,8 @@ public record RawTarget(String rawPath, String rawQuery, Query query) {
       int end = to < 0 ? raw.length() : to;
       if (end > from) {
         if (parameters.size() == PARAMETERS_MAX) {
-          throw new S3Exception(S3Error.InvalidURI);
+          throw new S3Exception(
+              S3Error.InvalidURI, "The request has more than " + PARAMETERS_MAX + " parameters.");
         }
         parameters.add(parseParameter(raw.substring(from, end)));
       }

@@ -2,10 +2,6 @@ package coffer.store.text;
 
 import static coffer.store.text.XmlSchema.malformed;
 
-import java.io.StringReader;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,9 +32,10 @@ final class XmlParser {
       throw malformed("it is longer than " + BYTES_MAX + " bytes");
     }
     try {
-      var reader = factory().createXMLStreamReader(new StringReader(decode(document)));
+      var characters = new XmlCharacters(document);
+      var reader = factory().createXMLStreamReader(characters);
       try {
-        var element = read(reader);
+        var element = read(reader, characters);
         if (!element.name().equals(root)) {
           throw malformed(
               "it begins with " + XmlSchema.quoted(element.name()) + " and not with " + root);
@@ -49,8 +46,6 @@ final class XmlParser {
       }
     } catch (XMLStreamException broken) {
       throw malformed("it is not well-formed" + place(broken.getLocation()));
-    } catch (CharacterCodingException notUtf8) {
-      throw malformed("it is not in UTF-8");
     }
   }
 
@@ -65,23 +60,14 @@ final class XmlParser {
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
     factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
     factory.setProperty(XMLConstants.ACCESS_EXTERNAL_DTD, "");
+    // The JDK counts each &amp; against these, and permits 100,000. No other entity is expanded.
+    factory.setProperty("jdk.xml.totalEntitySizeLimit", BYTES_MAX);
+    factory.setProperty("jdk.xml.maxGeneralEntitySizeLimit", BYTES_MAX);
     return factory;
   }
 
-  private static String decode(byte[] document) throws CharacterCodingException {
-    boolean mark =
-        document.length >= 3
-            && document[0] == (byte) 0xEF
-            && document[1] == (byte) 0xBB
-            && document[2] == (byte) 0xBF;
-    int from = mark ? 3 : 0;
-    return StandardCharsets.UTF_8
-        .newDecoder()
-        .decode(ByteBuffer.wrap(document, from, document.length - from))
-        .toString();
-  }
-
-  private static XmlElement read(XMLStreamReader reader) throws XMLStreamException {
+  private static XmlElement read(XMLStreamReader reader, XmlCharacters characters)
+      throws XMLStreamException {
     checkDeclaration(reader);
     var begun = new ArrayDeque<OpenElement>();
     @Nullable XmlElement root = null;
@@ -89,8 +75,12 @@ final class XmlParser {
     while (reader.hasNext()) {
       switch (reader.next()) {
         case XMLStreamConstants.START_ELEMENT -> {
-          if (++elements > ELEMENTS_MAX || begun.size() >= DEPTH_MAX) {
-            throw malformed("it has too many elements, or too many within each other");
+          characters.passedTag();
+          if (++elements > ELEMENTS_MAX) {
+            throw malformed("it has more than " + ELEMENTS_MAX + " elements");
+          }
+          if (begun.size() >= DEPTH_MAX) {
+            throw malformed("it has more than " + DEPTH_MAX + " elements within each other");
           }
           begun.push(
               new OpenElement(
@@ -100,6 +90,7 @@ final class XmlParser {
                   attributes(reader)));
         }
         case XMLStreamConstants.END_ELEMENT -> {
+          characters.passedTag();
           var ended = begun.pop();
           var element =
               new XmlElement(
@@ -114,7 +105,10 @@ final class XmlParser {
         case XMLStreamConstants.CHARACTERS, XMLStreamConstants.CDATA, XMLStreamConstants.SPACE -> {
           var within = begun.peek();
           if (within != null) {
-            within.text().append(reader.getText());
+            XmlCharacters.checkText(within.text().length() + reader.getTextLength());
+            within
+                .text()
+                .append(reader.getTextCharacters(), reader.getTextStart(), reader.getTextLength());
           }
         }
         case XMLStreamConstants.DTD, XMLStreamConstants.ENTITY_REFERENCE ->

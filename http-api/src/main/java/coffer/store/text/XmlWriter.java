@@ -1,8 +1,11 @@
 package coffer.store.text;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -30,6 +33,12 @@ public final class XmlWriter {
     }
   }
 
+  /**
+   * Longer text is encoded in pieces. At once, that would take up to ten times the document's size.
+   */
+  private static final int PIECE_CHARS = 512 * 1024;
+
+  private final List<byte[]> pieces = new ArrayList<>();
   private final StringBuilder out = new StringBuilder(512);
   private final Deque<String> open = new ArrayDeque<>();
 
@@ -87,6 +96,10 @@ public final class XmlWriter {
   /** Closes the innermost open element. */
   public XmlWriter close() {
     out.append("</").append(open.pop()).append('>');
+    if (out.length() > PIECE_CHARS) {
+      pieces.add(encoded());
+      out.setLength(0);
+    }
     return this;
   }
 
@@ -139,6 +152,17 @@ public final class XmlWriter {
     while (!open.isEmpty()) {
       close();
     }
+    var last = encoded();
+    if (pieces.isEmpty()) {
+      return last;
+    }
+    var all =
+        ByteBuffer.allocate(pieces.stream().mapToInt(piece -> piece.length).sum() + last.length);
+    pieces.forEach(all::put);
+    return all.put(last).array();
+  }
+
+  private byte[] encoded() {
     return out.toString().getBytes(StandardCharsets.UTF_8);
   }
 

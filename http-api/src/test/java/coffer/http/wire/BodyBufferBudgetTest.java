@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 final class BodyBufferBudgetTest {
   private static final Duration LONG = Duration.ofMinutes(1);
   private static final Duration NONE = Duration.ZERO;
+  private static final CompletionStage<Boolean> USED = CompletableFuture.completedStage(true);
 
   private static ActorSystem system;
   private static Materializer materializer;
@@ -98,7 +99,7 @@ final class BodyBufferBudgetTest {
     var body = new Entity.Streamed(OptionalLong.of(8), pieces, materializer);
     var leftWhenRead = new ArrayList<Long>();
     var read =
-        body.collect(10, Sender.VERIFIED, memory, LONG)
+        body.collect(10, Sender.VERIFIED, USED, memory, LONG)
             .thenApply(
                 bytes -> {
                   leftWhenRead.add(memory.left());
@@ -118,16 +119,54 @@ final class BodyBufferBudgetTest {
     var broken =
         new Entity.Streamed(Source.failed(new S3Exception(S3Error.IncompleteBody)), materializer);
     assertEquals(
-        S3Error.IncompleteBody, refused(broken.collect(10, Sender.VERIFIED, memory, LONG)));
+        S3Error.IncompleteBody, refused(broken.collect(10, Sender.VERIFIED, USED, memory, LONG)));
     var longer = new Entity.Streamed(Source.single(ByteString.fromString("longer")), materializer);
     assertEquals(
         S3Error.MaxMessageLengthExceeded,
-        refused(longer.collect(5, Sender.VERIFIED, memory, LONG)));
+        refused(longer.collect(5, Sender.VERIFIED, USED, memory, LONG)));
     var stalled = new Entity.Streamed(OptionalLong.of(10), Source.maybe(), materializer);
     assertEquals(
         S3Error.RequestTimeout,
-        refused(stalled.collect(10, Sender.VERIFIED, memory, Duration.ofMillis(10))));
+        refused(stalled.collect(10, Sender.VERIFIED, USED, memory, Duration.ofMillis(10))));
     assertGivenBack(memory);
+  }
+
+  @Test
+  void oversizedBodiesDelayOnlyEachOther() {
+    var memory = new BodyBufferBudget(4 << 20, LONG);
+    assertTrue(done(memory.reserve(BodyBufferBudget.BODY_BYTES_MAX, Sender.VERIFIED)));
+    var next = memory.reserve(3 << 20, Sender.VERIFIED);
+    assertFalse(done(next));
+    assertTrue(done(memory.reserve(2 << 20, Sender.UNVERIFIED)));
+    memory.release(BodyBufferBudget.BODY_BYTES_MAX);
+    assertTrue(done(next));
+    assertEquals(2 << 20, memory.left());
+  }
+
+  @Test
+  void memoryStaysReservedWhileTheBodyIsUsed() {
+    var memory = new BodyBufferBudget(100, LONG);
+    var used = new CompletableFuture<Boolean>();
+    var body = new Entity.Streamed(Source.single(ByteString.fromString("body")), materializer);
+    body.collect(10, Sender.VERIFIED, used, memory, LONG)
+        .toCompletableFuture()
+        .orTimeout(10, TimeUnit.SECONDS)
+        .join();
+    assertEquals(90, memory.left());
+    used.complete(true);
+    assertGivenBack(memory);
+  }
+
+  @Test
+  void longBodyIsNotParsedOnThreadOfRequests() {
+    var piece = new CompletableFuture<ByteString>();
+    var thread =
+        new Entity.Streamed(Source.completionStage(piece), materializer)
+            .collect(1 << 20)
+            .thenApply(bytes -> Thread.currentThread().getName())
+            .toCompletableFuture();
+    piece.complete(ByteString.fromArray(new byte[100_000]));
+    assertTrue(thread.orTimeout(10, TimeUnit.SECONDS).join().startsWith("coffer-document-"));
   }
 
   /** Waits for the release, which may follow the completion of the read. */

@@ -7,6 +7,7 @@ import coffer.store.Failure;
 import coffer.store.StoreException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -92,6 +93,36 @@ class XmlTest {
     assertMalformed(("<R>" + nested(32) + "</R>").getBytes(StandardCharsets.UTF_8));
     assertMalformed("<R>".repeat(100_000).getBytes(StandardCharsets.UTF_8));
     assertMalformed(("<R>" + "<a/>".repeat(100_000) + "</R>").getBytes(StandardCharsets.UTF_8));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "<R>%s</R>",
+        "<R><!--%s--></R>",
+        "<R a='%s'/>",
+        "<R><![CDATA[%s]]></R>",
+        "<?p %s?><R/>"
+      })
+  void limitsWhatTheParserHoldsAtOnce(String form) {
+    assertEquals("R", parse(form.replace("%s", "x".repeat(2 << 20)), "R").name());
+    assertMalformed(form.replace("%s", "x".repeat(3 << 20)).getBytes(StandardCharsets.UTF_8));
+  }
+
+  @Test
+  void limitsTextThatElementsInterrupt() {
+    assertMalformed(
+        ("<R>" + ("x".repeat(1 << 20) + "<a/>").repeat(3) + "</R>")
+            .getBytes(StandardCharsets.UTF_8));
+  }
+
+  @Test
+  void longDocumentRoundTrips() {
+    var texts = IntStream.range(0, 500).mapToObj(at -> at + "\"é😀".repeat(300)).toList();
+    var xml = XmlWriter.plainDocument("R");
+    texts.forEach(text -> xml.open("E").text("T", text).close());
+    var read = XmlElement.parse(xml.bytes(), "R").children();
+    assertEquals(texts, read.stream().map(each -> each.childText("T").orElseThrow()).toList());
   }
 
   private static String nested(int depth) {

@@ -4,6 +4,7 @@ import coffer.audit.AuditQuery;
 import coffer.audit.AuditQuery.Attribute;
 import coffer.audit.AuditQuery.AttributeKey;
 import coffer.http.observe.trail.TrailException.Code;
+import coffer.http.wire.JsonBodies;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -30,7 +31,7 @@ record LookupRequest(
     int max,
     Optional<String> token,
     boolean insight) {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = new ObjectMapper(JsonBodies.limited());
   private static final int EVENTS_MAX = 50;
   private static final int ATTRIBUTES_MAX = 8;
   private static final int VALUE_CHARS_MAX = 2000;
@@ -72,7 +73,7 @@ record LookupRequest(
         return request;
       }
     } catch (IOException malformed) {
-      // The answer is the same.
+      throw new TrailException(Code.SerializationException, JsonBodies.problem(malformed));
     }
     throw new TrailException(Code.SerializationException, "The request is not a JSON object.");
   }

@@ -14,6 +14,10 @@ import java.util.Set;
 /** The CORS configuration of a bucket. See the AWS page "Elements of a CORS configuration". */
 public record CorsConfiguration(List<Rule> rules) {
   private static final int RULES_MAX = 100;
+
+  /** Each requested header is compared with each allowed one, for anybody who asks. */
+  private static final int REQUESTED_MAX = 256;
+
   private static final Set<String> METHODS = Set.of("GET", "PUT", "POST", "DELETE", "HEAD");
 
   private static final String ANY = "*";
@@ -134,16 +138,20 @@ public record CorsConfiguration(List<Rule> rules) {
    * @param requested the names of the request headers, in lower case
    */
   public Optional<Rule> permitting(String origin, String method, List<String> requested) {
+    if (requested.size() > REQUESTED_MAX) {
+      return Optional.empty();
+    }
     return rules.stream().filter(rule -> rule.permits(origin, method, requested)).findFirst();
   }
 
   private static boolean matches(String pattern, String text) {
     int star = pattern.indexOf(ANY);
+    int end = pattern.length() - star - 1;
     return star < 0
         ? pattern.equals(text)
         : text.length() >= pattern.length() - 1
-            && text.startsWith(pattern.substring(0, star))
-            && text.endsWith(pattern.substring(star + 1));
+            && text.regionMatches(0, pattern, 0, star)
+            && text.regionMatches(text.length() - end, pattern, star + 1, end);
   }
 
   private static S3Exception invalid(String message) {

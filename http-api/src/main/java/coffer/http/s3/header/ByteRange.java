@@ -12,8 +12,10 @@ import java.util.regex.Pattern;
  * @see <a href="https://www.rfc-editor.org/rfc/rfc9110#section-14">RFC 9110, section 14</a>
  */
 public record ByteRange(long from, long length) {
+  /** Possessive, or a header of many blanks would take quadratic time. */
   private static final Pattern SINGLE =
-      Pattern.compile("\\s*bytes\\s*=\\s*(\\d*)\\s*-\\s*(\\d*)\\s*");
+      Pattern.compile("\\s*+bytes\\s*+=\\s*+(\\d*+)\\s*+-\\s*+(\\d*+)\\s*+");
+
   private static final Pattern COPY = Pattern.compile("bytes=(\\d+)-(\\d+)");
 
   /**

@@ -11,6 +11,7 @@ import coffer.store.object.ImportSource;
 import coffer.store.object.Provenance;
 import coffer.store.object.TagSet;
 import coffer.store.replication.ReplicationState;
+import coffer.store.replication.ReplicationStatus;
 import coffer.store.replication.Revision;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -32,6 +33,11 @@ public final class ObjectHeaders {
    */
   public static final int MAX_METADATA_BYTES = 2048;
 
+  /**
+   * Names and values of the system metadata in UTF-8. On AWS, all headers together have no more.
+   */
+  private static final int SYSTEM_BYTES_MAX = 8192;
+
   public static final String DEFAULT_CONTENT_TYPE = "binary/octet-stream";
 
   public static final String WEBSITE_REDIRECT = "x-amz-website-redirect-location";
@@ -45,8 +51,8 @@ public final class ObjectHeaders {
   /**
    * The headers to store with a new object or upload.
    *
-   * @throws S3Exception MetadataTooLarge, InvalidArgument for control characters,
-   *     InvalidStorageClass
+   * @throws S3Exception MetadataTooLarge, RequestHeaderSectionTooLarge, InvalidArgument for control
+   *     characters, InvalidStorageClass
    */
   public static Map<String, String> ofRequest(Bucket bucket, Headers headers) {
     var kept = new LinkedHashMap<String, String>();
@@ -62,6 +68,10 @@ public final class ObjectHeaders {
     }
     keep(kept, "content-encoding", contentEncoding(headers.all("content-encoding")));
     keepRedirect(kept, headers);
+    // The original of a replica may be older than the limit.
+    if (!headers.has(ReplicationStatus.HEADER)) {
+      checkSystemSize(kept);
+    }
     keepTags(kept, headers);
     StorageClasses.requested(bucket, headers)
         .ifPresent(name -> kept.put(StorageClasses.HEADER, name));
@@ -88,6 +98,7 @@ public final class ObjectHeaders {
     kept.remove(PartKeys.HEADER);
     kept.keySet().removeIf(name -> name.startsWith(ObjectLock.PREFIX));
     keepRedirect(kept, headers);
+    checkSystemSize(Map.of(WEBSITE_REDIRECT, kept.getOrDefault(WEBSITE_REDIRECT, "")));
     StorageClasses.requested(bucket, headers)
         .ifPresent(name -> kept.put(StorageClasses.HEADER, name));
     return kept;
@@ -102,6 +113,19 @@ public final class ObjectHeaders {
       throw new S3Exception(S3Error.InvalidRedirectLocation);
     }
     keep(kept, WEBSITE_REDIRECT, target);
+  }
+
+  private static void checkSystemSize(Map<String, String> system) {
+    int size = 0;
+    for (var entry : system.entrySet()) {
+      size += entry.getKey().length() + entry.getValue().getBytes(StandardCharsets.UTF_8).length;
+    }
+    if (size > SYSTEM_BYTES_MAX) {
+      throw new S3Exception(
+          S3Error.RequestHeaderSectionTooLarge,
+          "Your system metadata, such as Content-Disposition, exceeds the maximum allowed size.",
+          Map.of("MaxSizeAllowed", Integer.toString(SYSTEM_BYTES_MAX)));
+    }
   }
 
   /** Replaces the stored tags by those of the request, in canonical form. */

@@ -7,6 +7,7 @@ import coffer.http.auth.sigv4.ChunkSignatures;
 import coffer.http.auth.sigv4.PayloadSigning;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
+import coffer.http.wire.BodyBufferBudget.Sender;
 import coffer.http.wire.Entity;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.checksum.BodyDigests;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Source;
@@ -126,12 +128,29 @@ public final class RequestBodies {
    * maxBytes}.
    */
   public static CompletionStage<byte[]> collect(S3Call call, int maxBytes) {
+    return collect(call, maxBytes, CompletableFuture.completedFuture(true));
+  }
+
+  /**
+   * As {@link #collect(S3Call, int)}, for an operation that keeps what it has parsed: the body
+   * counts against the budget of memory until the operation has ended.
+   */
+  public static <T> CompletionStage<T> process(
+      S3Call call, int maxBytes, Function<byte[], CompletionStage<T>> operation) {
+    var ended = new CompletableFuture<Boolean>();
+    return collect(call, maxBytes, ended)
+        .thenCompose(operation)
+        .whenComplete((result, failure) -> ended.complete(true));
+  }
+
+  private static CompletionStage<byte[]> collect(
+      S3Call call, int maxBytes, CompletionStage<?> used) {
     var body = open(call, false);
     if (body.length().orElse(0) > maxBytes) {
-      throw new S3Exception(S3Error.MaxMessageLengthExceeded);
+      throw Entity.tooLong(maxBytes);
     }
     return decoded(call.request().entity(), body)
-        .collect(maxBytes)
+        .collect(maxBytes, Sender.VERIFIED, used)
         .thenCompose(content -> body.digests().thenApply(digests -> content));
   }
 

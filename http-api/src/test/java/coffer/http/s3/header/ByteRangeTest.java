@@ -2,9 +2,14 @@ package coffer.http.s3.header;
 
 import static coffer.http.s3.operation.object.Fixtures.assertRefused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import coffer.http.error.S3Error;
+import coffer.http.error.S3Exception;
+import java.math.BigInteger;
 import java.util.Optional;
+import java.util.Random;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,6 +61,74 @@ class ByteRangeTest {
     assertEquals(Optional.empty(), ByteRange.parse("bytes=-8", 0));
     assertRefused(S3Error.InvalidRange, () -> ByteRange.parse("bytes=0-", 0));
     assertRefused(S3Error.InvalidRange, () -> ByteRange.parse("bytes=-0", 0));
+  }
+
+  @Test
+  void randomRangesSelectWhatTheModelSelects() {
+    var random = new Random(9110);
+    for (int round = 0; round < 20_000; round++) {
+      int size = random.nextInt(12);
+      var first = position(random);
+      var last = position(random);
+      var header = "bytes=" + first + "-" + last;
+      var name = header + " of " + size;
+      var selected =
+          LongStream.range(0, size).filter(at -> selects(first, last, size, at)).toArray();
+      boolean invalid =
+          first.isEmpty() ? last.isEmpty() : !last.isEmpty() && isReversed(first, last);
+      boolean suffixOfNothing =
+          size == 0 && first.isEmpty() && !invalid && number(last).signum() > 0;
+      if (invalid || suffixOfNothing) {
+        assertEquals(Optional.empty(), ByteRange.parse(header, size), name);
+      } else if (selected.length == 0) {
+        assertRefused(S3Error.InvalidRange, () -> ByteRange.parse(header, size));
+      } else {
+        var range = ByteRange.parse(header, size).orElseThrow();
+        assertEquals(new ByteRange(selected[0], selected.length), range, name);
+        assertEquals(
+            "bytes " + selected[0] + "-" + selected[selected.length - 1] + "/" + size,
+            range.contentRange(size));
+      }
+      if (!invalid
+          && !first.isEmpty()
+          && !last.isEmpty()
+          && number(last).compareTo(BigInteger.valueOf(size)) < 0) {
+        assertEquals(
+            new ByteRange(selected[0], selected.length), ByteRange.ofCopy(header, size), name);
+      } else {
+        assertThrows(S3Exception.class, () -> ByteRange.ofCopy(header, size), name);
+      }
+    }
+  }
+
+  /** RFC 9110, section 14.1.2, for one byte and without overflow. */
+  private static boolean selects(String first, String last, long size, long at) {
+    var position = BigInteger.valueOf(at);
+    return first.isEmpty()
+        ? !last.isEmpty() && BigInteger.valueOf(size - at).compareTo(number(last)) <= 0
+        : position.compareTo(number(first)) >= 0
+            && (last.isEmpty() || position.compareTo(number(last)) <= 0);
+  }
+
+  /** Beyond the range of a long it is refused, which RFC 9110 permits as well as ignoring it. */
+  private static boolean isReversed(String first, String last) {
+    return number(last).compareTo(number(first).min(BigInteger.valueOf(Long.MAX_VALUE))) < 0;
+  }
+
+  private static String position(Random random) {
+    return switch (random.nextInt(8)) {
+      case 0, 1 -> "";
+      case 2 ->
+          BigInteger.valueOf(Long.MAX_VALUE)
+              .add(BigInteger.valueOf(random.nextInt(-2, 3)))
+              .toString();
+      case 3 -> "0".repeat(random.nextInt(30)) + random.nextInt(14);
+      default -> Integer.toString(random.nextInt(14));
+    };
+  }
+
+  private static BigInteger number(String digits) {
+    return new BigInteger(digits);
   }
 
   @Test

@@ -21,6 +21,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ObjectHeadersTest {
 
   @Test
+  void systemMetadataIsLimitedExceptInReplicas() {
+    var half = "v".repeat(4100);
+    ObjectHeaders.ofRequest(GENERAL, headers("Content-Disposition", "v".repeat(8100)));
+    assertRefused(
+        S3Error.RequestHeaderSectionTooLarge,
+        () ->
+            ObjectHeaders.ofRequest(
+                GENERAL, headers("Content-Disposition", half, "Cache-Control", half)));
+    var replica =
+        headers("Content-Disposition", half + half, "x-amz-replication-status", "REPLICA");
+    var stored = ObjectHeaders.ofRequest(GENERAL, replica);
+    assertEquals(stored, ObjectHeaders.ofCopy(GENERAL, stored, headers()));
+  }
+
+  @Test
   void storesOnlyListedHeaders() {
     var kept =
         ObjectHeaders.ofRequest(

@@ -12,6 +12,7 @@ import coffer.http.s3.header.WriteConditions;
 import coffer.http.s3.operation.RequestBodies;
 import coffer.http.s3.operation.S3Operation;
 import coffer.http.s3.operation.object.DeleteRequest.Entry;
+import coffer.http.wire.BodyBufferBudget;
 import coffer.http.wire.Headers;
 import coffer.http.wire.RequestFacts;
 import coffer.http.wire.S3Response;
@@ -36,8 +37,6 @@ import org.slf4j.LoggerFactory;
  * each key is authorized separately, because policies may refer to keys.
  */
 public final class DeleteObjects implements S3Operation {
-  static final int MAX_BODY_BYTES = 2 << 20;
-
   /** Maximum number of concurrent deletions per request. */
   private static final int PARALLELISM = 16;
 
@@ -68,14 +67,14 @@ public final class DeleteObjects implements S3Operation {
             bucket -> {
               requireChecksum(call.request().headers());
               RequestLock.checkBypass(call, bucket);
-              return RequestBodies.collect(call, MAX_BODY_BYTES)
-                  .thenApply(body -> parse(call, bucket, body))
-                  .thenCompose(
-                      request ->
-                          run(
-                              request,
-                              entry -> delete(call, bucket, entry),
-                              call.request().facts()));
+              return RequestBodies.process(
+                  call,
+                  BodyBufferBudget.BODY_BYTES_MAX,
+                  body ->
+                      run(
+                          parse(call, bucket, body),
+                          entry -> delete(call, bucket, entry),
+                          call.request().facts()));
             });
   }
 

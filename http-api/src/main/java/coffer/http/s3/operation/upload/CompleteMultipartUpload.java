@@ -18,6 +18,7 @@ import coffer.http.s3.operation.EarlyHeaders;
 import coffer.http.s3.operation.RequestBodies;
 import coffer.http.s3.operation.S3Operation;
 import coffer.http.s3.operation.object.RequestProvenance;
+import coffer.http.wire.BodyBufferBudget;
 import coffer.http.wire.Headers;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
@@ -47,8 +48,6 @@ import java.util.concurrent.CompletionStage;
 /** CompleteMultipartUpload: assembles the object from its parts, or changes nothing. */
 public final class CompleteMultipartUpload implements S3Operation {
   static final String OBJECT_SIZE = "x-amz-mp-object-size";
-
-  private static final int MAX_BODY_BYTES = 2 << 20;
 
   private final Access access;
   private final EncryptionDecider encryption;
@@ -88,17 +87,19 @@ public final class CompleteMultipartUpload implements S3Operation {
     var id = UploadRequest.uploadId(request.query());
     var condition = WriteConditions.ofPut(headers);
     var size = size(headers);
-    return RequestBodies.collect(withoutObjectChecksums(call), MAX_BODY_BYTES)
+    return RequestBodies.collect(withoutObjectChecksums(call), BodyBufferBudget.BODY_BYTES_MAX)
+        .thenApply(body -> body.length == 0 ? List.<ListedPart>of() : CompleteRequest.parse(body))
         .thenCompose(
-            body ->
+            parts ->
                 uploads
                     .find(bucket, key, id)
                     .thenCompose(
                         found -> {
-                          if (found.isEmpty() && body.length == 0) {
-                            throw UploadRequest.noSuchUpload(id);
+                          if (parts.isEmpty()) {
+                            throw found.isEmpty()
+                                ? UploadRequest.noSuchUpload(id)
+                                : CompleteRequest.withoutParts();
                           }
-                          var parts = CompleteRequest.parse(body);
                           found.ifPresent(upload -> requireFit(call, bucket, upload));
                           var upload = found.orElseGet(() -> unknownUpload(bucket, key, id));
                           requireAlgorithm(upload, parts);

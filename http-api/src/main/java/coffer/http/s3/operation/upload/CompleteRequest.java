@@ -28,7 +28,7 @@ public final class CompleteRequest {
    */
   public static List<ListedPart> parse(byte[] document) {
     if (document.length == 0 || XmlElement.parse(document, ROOT).children().isEmpty()) {
-      throw new S3Exception(S3Error.InvalidRequest, "You must specify at least one part");
+      throw withoutParts();
     }
     var root = XmlBodies.COMPLETE_UPLOAD.read(document);
     var parts = root.children().stream().map(CompleteRequest::part).toList();
@@ -38,6 +38,10 @@ public final class CompleteRequest {
       }
     }
     return parts;
+  }
+
+  static S3Exception withoutParts() {
+    return new S3Exception(S3Error.InvalidRequest, "You must specify at least one part");
   }
 
   private static ListedPart part(XmlElement element) {

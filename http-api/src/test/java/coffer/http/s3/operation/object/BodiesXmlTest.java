@@ -129,6 +129,19 @@ class BodiesXmlTest {
         () -> ChecksumHeaders.ofWhole(headers("x-amz-checksum-crc32", "no"), Optional.empty()));
   }
 
+  @Test
+  void deletesThousandKeysThatAreAllEscapes() {
+    var object = "<Object><Key>" + "&amp;".repeat(1024) + "</Key></Object>";
+    assertEquals("&".repeat(1024), delete(object.repeat(1000)).entries().get(999).key());
+  }
+
+  @Test
+  void keysThatAreTooLongAreLimitedTogether() {
+    var object = "<Object><Key>" + "k".repeat(700_000) + "</Key></Object>";
+    assertEquals(1, delete(object).entries().size());
+    assertRefused(S3Error.KeyTooLongError, () -> delete(object.repeat(2)));
+  }
+
   private static List<ListedPart> complete(String parts) {
     return CompleteRequest.parse(
         ("<CompleteMultipartUpload>" + parts + "</CompleteMultipartUpload>")
