@@ -1,5 +1,6 @@
 package coffer.store.event;
 
+import coffer.policy.ParsedDocuments;
 import coffer.store.bucket.Bucket;
 import coffer.store.text.XmlElement;
 import coffer.store.text.XmlWriter;
@@ -9,6 +10,9 @@ import java.util.List;
 /** The rules by which a bucket sends events. See the AWS page "Amazon S3 Event Notifications". */
 public record NotificationConfiguration(List<NotificationRule> rules) {
   private static final String ROOT = "NotificationConfiguration";
+  private static final ParsedDocuments<NotificationConfiguration> STORED =
+      new ParsedDocuments<>(
+          xml -> of(XmlElement.parse(xml.getBytes(StandardCharsets.UTF_8), ROOT)));
 
   public NotificationConfiguration {
     rules = List.copyOf(rules);
@@ -18,7 +22,7 @@ public record NotificationConfiguration(List<NotificationRule> rules) {
   public static NotificationConfiguration of(Bucket bucket) {
     return bucket
         .document(EventDocuments.NOTIFICATION)
-        .map(xml -> of(XmlElement.parse(xml.getBytes(StandardCharsets.UTF_8), ROOT)))
+        .map(STORED::of)
         .orElseGet(() -> new NotificationConfiguration(List.of()));
   }
 

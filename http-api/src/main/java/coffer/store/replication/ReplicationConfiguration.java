@@ -1,33 +1,47 @@
 package coffer.store.replication;
 
+import coffer.policy.ParsedDocuments;
 import coffer.store.bucket.Bucket;
+import coffer.store.bucket.RulesByPrefix;
 import coffer.store.encryption.SseAlgorithm;
 import coffer.store.event.EventDocuments;
 import coffer.store.object.ObjectInfo;
+import coffer.store.object.TagSet;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Which versions of a bucket go to which other sites. See the AWS page "Replication configuration
  * file elements".
- *
- * @param rules the highest priority first
  */
-public record ReplicationConfiguration(List<ReplicationRule> rules) {
-  public ReplicationConfiguration {
-    rules =
+public final class ReplicationConfiguration {
+  private static final ParsedDocuments<ReplicationConfiguration> STORED =
+      new ParsedDocuments<>(ReplicationConfiguration::parse);
+
+  private final RulesByPrefix<ReplicationRule> rules;
+  private final Map<String, ReplicationRule> byId = new HashMap<>();
+  private final List<String> destinations;
+
+  public ReplicationConfiguration(List<ReplicationRule> rules) {
+    var sorted =
         rules.stream()
             .sorted(Comparator.comparingInt(ReplicationRule::priority).reversed())
             .toList();
+    this.rules = new RulesByPrefix<>(sorted, ReplicationRule::prefix);
+    sorted.forEach(rule -> byId.putIfAbsent(rule.id(), rule));
+    destinations = sorted.stream().map(rule -> rule.destination().name()).distinct().toList();
   }
 
-  /** Parses the stored configuration of a bucket, which takes time: callers keep the result. */
+  /** The stored configuration of a bucket, parsed once for all callers. */
   public static Optional<ReplicationConfiguration> of(Bucket bucket) {
-    return bucket.document(EventDocuments.REPLICATION).map(ReplicationConfiguration::parse);
+    return bucket.document(EventDocuments.REPLICATION).map(STORED::of);
   }
 
   /** Reads a document that {@link ReplicationRequest#checked} has returned. */
@@ -35,13 +49,18 @@ public record ReplicationConfiguration(List<ReplicationRule> rules) {
     return ReplicationXml.read(xml.getBytes(StandardCharsets.UTF_8));
   }
 
+  /** The highest priority first. */
+  public List<ReplicationRule> rules() {
+    return rules.all();
+  }
+
   public Optional<ReplicationRule> rule(String id) {
-    return rules.stream().filter(rule -> rule.id().equals(id)).findFirst();
+    return Optional.ofNullable(byId.get(id));
   }
 
   /** The {@link Destination#name names} of the destinations, also those of disabled rules. */
   public List<String> destinations() {
-    return rules.stream().map(rule -> rule.destination().name()).distinct().toList();
+    return destinations;
   }
 
   /**
@@ -54,10 +73,14 @@ public record ReplicationConfiguration(List<ReplicationRule> rules) {
 
   private Stream<ReplicationRule> deciding(ObjectInfo version) {
     var state = ReplicationState.of(version);
-    var covering = rules.stream().filter(rule -> rule.covers(version.key())).toList();
+    var covering = rules.of(version.key()).stream().filter(ReplicationRule::enabled).toList();
+    var tags =
+        covering.stream().allMatch(rule -> rule.tags().isEmpty())
+            ? Map.<String, String>of()
+            : TagSet.of(version).tags();
     return winners(
         Stream.concat(
-            covering.stream().filter(rule -> rule.matchesTags(version)),
+            covering.stream().filter(rule -> tags.entrySet().containsAll(rule.tags().entrySet())),
             covering.stream().filter(rule -> state.at(rule.destination()).isPresent())));
   }
 
@@ -67,7 +90,7 @@ public record ReplicationConfiguration(List<ReplicationRule> rules) {
   }
 
   private Stream<ReplicationRule> decidingMarker(String key) {
-    return winners(rules.stream().filter(rule -> rule.covers(key) && rule.tags().isEmpty()));
+    return winners(rules.of(key).stream().filter(rule -> rule.enabled() && rule.tags().isEmpty()));
   }
 
   /**
@@ -123,5 +146,15 @@ public record ReplicationConfiguration(List<ReplicationRule> rules) {
   private static Stream<ReplicationRule> winners(Stream<ReplicationRule> matching) {
     var decided = new HashSet<Destination>();
     return matching.filter(rule -> decided.add(rule.destination()));
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof ReplicationConfiguration that && rules().equals(that.rules());
+  }
+
+  @Override
+  public int hashCode() {
+    return rules().hashCode();
   }
 }

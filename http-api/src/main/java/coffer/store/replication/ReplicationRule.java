@@ -3,7 +3,6 @@ package coffer.store.replication;
 import coffer.store.bucket.Bucket;
 import coffer.store.event.Outboxes;
 import coffer.store.object.ObjectInfo;
-import coffer.store.object.TagSet;
 import java.util.Map;
 import java.util.Optional;
 
@@ -52,10 +51,6 @@ public record ReplicationRule(
 
   boolean covers(String key) {
     return enabled && key.startsWith(prefix);
-  }
-
-  boolean matchesTags(ObjectInfo version) {
-    return tags.isEmpty() || TagSet.of(version).tags().entrySet().containsAll(tags.entrySet());
   }
 
   boolean takesEncryption(ObjectInfo version) {

@@ -1,13 +1,10 @@
 package coffer.http.s3.header;
 
-import coffer.policy.ParsedDocuments;
-import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
-import coffer.store.bucket.LifecycleConfiguration;
 import coffer.store.bucket.LifecycleConfiguration.Rule;
+import coffer.store.bucket.LifecycleRules;
 import coffer.store.object.ObjectInfo;
-import coffer.store.object.TagSet;
 import coffer.store.object.Uploads.Upload;
 import coffer.store.text.PercentCoding;
 import java.time.Duration;
@@ -29,8 +26,6 @@ public final class LifecycleHeaders {
   static final String ABORT_DATE = "x-amz-abort-date";
   static final String ABORT_RULE = "x-amz-abort-rule-id";
 
-  private static final ParsedDocuments<List<Rule>> RULES =
-      new ParsedDocuments<>(LifecycleHeaders::parse);
   private static final long DAY_MS = Duration.ofDays(1).toMillis();
 
   private LifecycleHeaders() {}
@@ -43,7 +38,7 @@ public final class LifecycleHeaders {
     if (bucket.kind() == BucketKind.DIRECTORY) {
       headers.put(EXPIRATION, "NotImplemented");
     } else if (bucket.lifecycle().isPresent()) {
-      var expiration = expiration(RULES.of(bucket.lifecycle().get()), info);
+      var expiration = expiration(LifecycleRules.of(bucket).matching(info), info);
       if (expiration != null) {
         headers.put(EXPIRATION, expiration);
       }
@@ -52,12 +47,12 @@ public final class LifecycleHeaders {
 
   /** When the first rule expires the latest version of an object, in a bucket of either kind. */
   public static Optional<Instant> expirationDate(Bucket bucket, ObjectInfo info) {
-    return bucket.lifecycle().map(RULES::of).orElse(List.of()).stream()
+    return LifecycleRules.of(bucket).matching(info).stream()
         .flatMap(rule -> Stream.ofNullable(expiry(rule, info)))
         .min(Instant::compareTo);
   }
 
-  static @Nullable String expiration(List<Rule> rules, ObjectInfo info) {
+  private static @Nullable String expiration(List<Rule> rules, ObjectInfo info) {
     Rule first = null;
     var earliest = Instant.MAX;
     for (var rule : rules) {
@@ -74,16 +69,7 @@ public final class LifecycleHeaders {
   }
 
   private static @Nullable Instant expiry(Rule rule, ObjectInfo info) {
-    boolean applies =
-        rule.enabled()
-            && info.key().startsWith(rule.prefix())
-            && info.size() > rule.sizeGreaterThan().orElse(-1)
-            && info.size() < rule.sizeLessThan().orElse(Long.MAX_VALUE)
-            && (rule.tags().isEmpty()
-                || TagSet.of(info).tags().entrySet().containsAll(rule.tags().entrySet()));
-    if (!applies) {
-      return null;
-    }
+
     return rule.expirationDays().isPresent()
         ? after(info.lastModified(), rule.expirationDays().getAsInt())
         : rule.expirationDate().orElse(null);
@@ -93,15 +79,13 @@ public final class LifecycleHeaders {
   public static Map<String, String> ofUpload(Bucket bucket, Upload upload) {
     return bucket.kind() == BucketKind.DIRECTORY || bucket.lifecycle().isEmpty()
         ? Map.of()
-        : ofUpload(RULES.of(bucket.lifecycle().get()), upload);
+        : ofUpload(LifecycleRules.of(bucket).enabled().of(upload.key()), upload);
   }
 
-  public static Map<String, String> ofUpload(List<Rule> rules, Upload upload) {
+  private static Map<String, String> ofUpload(List<Rule> rules, Upload upload) {
     Rule first = null;
     for (var rule : rules) {
-      if (rule.enabled()
-          && rule.abortDays().isPresent()
-          && upload.key().startsWith(rule.prefix())
+      if (rule.abortDays().isPresent()
           && (first == null || rule.abortDays().getAsInt() < first.abortDays().getAsInt())) {
         first = rule;
       }
@@ -119,13 +103,5 @@ public final class LifecycleHeaders {
   private static Instant after(Instant since, int days) {
     long moment = since.toEpochMilli() + days * DAY_MS;
     return Instant.ofEpochMilli(-Math.floorDiv(-moment, DAY_MS) * DAY_MS);
-  }
-
-  private static List<Rule> parse(String lifecycle) {
-    try {
-      return LifecycleConfiguration.parse(lifecycle).rules();
-    } catch (StoreException notInForce) {
-      return List.of();
-    }
   }
 }

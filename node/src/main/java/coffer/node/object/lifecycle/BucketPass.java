@@ -1,7 +1,8 @@
 package coffer.node.object.lifecycle;
 
-import coffer.store.bucket.LifecycleConfiguration;
+import coffer.store.bucket.Bucket;
 import coffer.store.bucket.LifecycleConfiguration.Rule;
+import coffer.store.bucket.LifecycleRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,8 +28,11 @@ final class BucketPass {
     this.deletions = deletions;
     this.due = due;
     this.position = from;
-    var rules = LifecycleConfiguration.parse(deletions.bucket().lifecycle().orElseThrow()).rules();
-    RulesOfPrefix.group(rules.stream().filter(Rule::enabled).toList()).forEach(this::plan);
+    var rules = LifecycleRules.of(deletions.bucket());
+    if (rules.refusal().isPresent()) {
+      throw rules.refusal().get();
+    }
+    RulesOfPrefix.group(rules.enabled().all()).forEach(this::plan);
   }
 
   private void plan(RulesOfPrefix group) {
@@ -49,6 +53,10 @@ final class BucketPass {
 
   private static RulesOfPrefix only(RulesOfPrefix group, Predicate<Rule> wanted) {
     return new RulesOfPrefix(group.prefix(), group.rules().stream().filter(wanted).toList());
+  }
+
+  Bucket bucket() {
+    return deletions.bucket();
   }
 
   DueRules due() {

@@ -1,8 +1,8 @@
 package coffer.node.object.lifecycle;
 
 import coffer.store.bucket.LifecycleConfiguration.Rule;
+import coffer.store.bucket.LifecycleRules;
 import coffer.store.object.ObjectInfo;
-import coffer.store.object.TagSet;
 import coffer.store.object.Uploads;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,24 +19,15 @@ record DueRules(Duration day, Instant now) {
   private static final Duration CALENDAR_DAY = Duration.ofDays(1);
 
   boolean expires(List<Rule> rules, ObjectInfo object) {
-    return rules.stream().anyMatch(rule -> expires(rule, object));
+    return !LifecycleRules.matching(
+            rules.stream().filter(rule -> isDue(rule, object)).toList(), object)
+        .isEmpty();
   }
 
-  boolean expires(Rule rule, ObjectInfo object) {
-    boolean due =
-        rule.expirationDays().isPresent()
-            ? reached(object.lastModified(), rule.expirationDays().getAsInt())
-            : rule.expirationDate().filter(date -> !now.isBefore(date)).isPresent();
-    return due && applies(rule, object);
-  }
-
-  /** Whether the rule's filter matches. */
-  static boolean applies(Rule rule, ObjectInfo object) {
-    return object.key().startsWith(rule.prefix())
-        && object.size() > rule.sizeGreaterThan().orElse(-1)
-        && object.size() < rule.sizeLessThan().orElse(Long.MAX_VALUE)
-        && (rule.tags().isEmpty()
-            || TagSet.of(object).tags().entrySet().containsAll(rule.tags().entrySet()));
+  private boolean isDue(Rule rule, ObjectInfo object) {
+    return rule.expirationDays().isPresent()
+        ? reached(object.lastModified(), rule.expirationDays().getAsInt())
+        : rule.expirationDate().filter(date -> !now.isBefore(date)).isPresent();
   }
 
   boolean aborts(Rule rule, Uploads.Upload upload) {

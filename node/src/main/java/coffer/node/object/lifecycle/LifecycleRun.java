@@ -35,6 +35,9 @@ final class LifecycleRun {
   /** The rest after a pass, so that idle buckets are read at 1,000 entries a second at most. */
   private static final Duration REST_PER_ENTRY = Duration.ofMillis(1);
 
+  /** Of the documents of large buckets whose passes take turns. Further ones wait for those. */
+  static final long OPEN_LENGTH_MAX = 2 << 20;
+
   private static final Duration PAUSE_MAX = Duration.ofSeconds(10);
   private static final Logger LOG = LoggerFactory.getLogger(LifecycleRun.class);
 
@@ -52,6 +55,9 @@ final class LifecycleRun {
   /** The ends of rests on the monotonic clock, by {@link Position#rules}. */
   private final Map<String, Long> resting = new HashMap<>();
 
+  /** The passes in memory whose buckets are large, by name. */
+  private final Map<String, Unfinished> large = new HashMap<>();
+
   private long surveyedAt;
   private Duration lead = Duration.ZERO;
 
@@ -64,6 +70,9 @@ final class LifecycleRun {
 
     long savedAt = nanoTime.getAsLong();
     int unsavedPages;
+
+    /** Whether its bucket is large, and its pass has had to leave the memory. */
+    boolean evicted;
 
     /** Whether it waits to be resumed, after an outage. */
     boolean waiting;
@@ -201,6 +210,10 @@ final class LifecycleRun {
     work.pass = work.pass.filter(pass -> !now.isBefore(pass.due().now()));
     boolean leads = buckets.index().leads(work.position.group());
     if (leads && work.pass.isEmpty()) {
+      if (work.evicted && !hasRoom()) {
+        return;
+      }
+
       work.pass = open(name, work.position, now);
     }
     if (!leads || work.pass.isEmpty()) {
@@ -222,6 +235,28 @@ final class LifecycleRun {
       work.savedAt = nanoTime.getAsLong();
       work.unsavedPages = 0;
     }
+    if (!pass.ended() && pass.bucket().isLarge()) {
+      large.remove(name);
+      work.evicted = !hasRoom();
+      if (work.evicted) {
+        work.pass = Optional.empty();
+      } else {
+        large.put(name, work);
+      }
+    }
+  }
+
+  private boolean hasRoom() {
+    large
+        .entrySet()
+        .removeIf(
+            each ->
+                each.getValue().pass.isEmpty()
+                    || !each.getValue().equals(unfinished.get(each.getKey())));
+    return large.values().stream()
+            .mapToLong(each -> each.pass.orElseThrow().bucket().documentLength())
+            .sum()
+        < OPEN_LENGTH_MAX;
   }
 
   /** A pass under the present configuration; empty if this node has none to make. */

@@ -25,11 +25,13 @@ final class ObjectScan implements RuleScan {
   public Page next() {
     var query = new Objects.ListQuery(bucket, group.prefix(), "", after, PAGE, false);
     var page = index.list(query).toCompletableFuture().join();
-    var rules = group.rules();
+
     var expired =
         page.objects().stream()
-            .filter(object -> due.expires(rules, object))
-            .<Due>map(object -> new Due.Current(object.key(), now -> due.expires(rules, now)))
+            .filter(object -> due.expires(group.of(object.key()), object))
+            .<Due>map(
+                object ->
+                    new Due.Current(object.key(), now -> due.expires(group.of(now.key()), now)))
             .toList();
     after = page.next().orElse(after);
     return new Page(page.objects().size(), expired, List.of(), after, page.next().isPresent());

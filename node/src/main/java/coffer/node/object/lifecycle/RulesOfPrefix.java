@@ -1,6 +1,7 @@
 package coffer.node.object.lifecycle;
 
 import coffer.store.bucket.LifecycleConfiguration.Rule;
+import coffer.store.bucket.RulesByPrefix;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -9,10 +10,18 @@ import java.util.List;
  * The lifecycle rules that one pass over the keys with a prefix serves: the rule with this prefix,
  * and those with a longer one.
  */
-record RulesOfPrefix(String prefix, List<Rule> rules) {
+record RulesOfPrefix(String prefix, RulesByPrefix<Rule> byPrefix) {
+  RulesOfPrefix(String prefix, List<Rule> rules) {
+    this(prefix, new RulesByPrefix<>(rules, Rule::prefix));
+  }
 
-  RulesOfPrefix {
-    rules = List.copyOf(rules);
+  List<Rule> rules() {
+    return byPrefix.all();
+  }
+
+  /** The rules whose prefix a key has. */
+  List<Rule> of(String key) {
+    return byPrefix.of(key);
   }
 
   /** Groups rules so that no key is listed twice. */

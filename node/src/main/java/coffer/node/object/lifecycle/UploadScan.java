@@ -36,7 +36,7 @@ final class UploadScan implements RuleScan {
         key = upload.key();
       }
       uploadId = upload.uploadId();
-      if (group.rules().stream().anyMatch(rule -> due.aborts(rule, upload))) {
+      if (group.of(key).stream().anyMatch(rule -> due.aborts(rule, upload))) {
         old.add(new Due.Upload(key, uploadId));
       }
     }

@@ -1,23 +1,22 @@
 package coffer.node.object.lifecycle;
 
 import coffer.store.bucket.LifecycleConfiguration.Rule;
-import coffer.store.object.ObjectInfo;
 import coffer.store.object.Objects.ListedVersion;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.Predicate;
 
 /**
  * The selection of older versions and delete markers that a rule expires, from a version listing. A
- * version counts as older since the next newer one was created.
+ * version counts as older since the next newer one was created. The caller applies the rule's
+ * filter.
  */
 final class VersionExpiry {
   private final Rule rule;
   private final Age age;
-  private final Predicate<ObjectInfo> applies;
+
   private Optional<ListedVersion> newer = Optional.empty();
   private int olderOnes;
 
@@ -26,13 +25,9 @@ final class VersionExpiry {
     boolean reached(Instant since, int days);
   }
 
-  /**
-   * @param applies whether the rule's filter matches an object
-   */
-  VersionExpiry(Rule rule, Age age, Predicate<ObjectInfo> applies) {
+  VersionExpiry(Rule rule, Age age) {
     this.rule = rule;
     this.age = age;
-    this.applies = applies;
   }
 
   Rule rule() {
@@ -53,7 +48,7 @@ final class VersionExpiry {
     newer.ifPresent(
         before -> {
           olderOnes++;
-          if (isDue(before.lastModified()) && version.object().filter(applies.negate()).isEmpty()) {
+          if (isDue(before.lastModified())) {
             gone.add(version);
           }
         });

@@ -4,6 +4,7 @@ import coffer.node.index.ObjectIndex;
 import coffer.node.index.record.Judged;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.LifecycleConfiguration.Rule;
+import coffer.store.bucket.LifecycleRules;
 import coffer.store.lock.ObjectLock;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.Objects;
@@ -13,6 +14,7 @@ import coffer.store.replication.ReplicationState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The search for expired objects, versions and delete markers in one listing. The latest version of
@@ -24,8 +26,13 @@ final class VersionScan implements RuleScan {
   private final Bucket bucket;
   private final RulesOfPrefix group;
   private final DueRules due;
-  private final List<VersionExpiry> expiries;
+
   private final Optional<ReplicationConfiguration> replication;
+
+  /** Those of the key that is being listed. */
+  private List<VersionExpiry> expiries = List.of();
+
+  private String expiriesKey = "";
   private String lastWhole;
   private String after;
   private Optional<String> afterVersion = Optional.empty();
@@ -37,13 +44,7 @@ final class VersionScan implements RuleScan {
     this.group = group;
     this.due = due;
     this.replication = ReplicationConfiguration.of(bucket);
-    this.expiries =
-        group.rules().stream()
-            .filter(VersionExpiry::asked)
-            .map(
-                rule ->
-                    new VersionExpiry(rule, due::reached, object -> DueRules.applies(rule, object)))
-            .toList();
+
     this.lastWhole = after;
     this.after = after;
   }
@@ -76,23 +77,31 @@ final class VersionScan implements RuleScan {
 
   /** Every rule sees the version, since each counts them; one verdict is enough. */
   private Optional<Due> judge(ListedVersion version) {
+    if (!version.key().equals(expiriesKey)) {
+      expiriesKey = version.key();
+      expiries =
+          group.of(expiriesKey).stream()
+              .filter(VersionExpiry::asked)
+              .map(rule -> new VersionExpiry(rule, due::reached))
+              .toList();
+    }
     var rules = new ArrayList<Rule>();
     for (var expiry : expiries) {
-      if (version.key().startsWith(expiry.rule().prefix()) && !expiry.next(version).isEmpty()) {
+      if (!expiry.next(version).isEmpty()) {
         rules.add(expiry.rule());
       }
     }
-    if (rules.isEmpty() || version.object().filter(this::isLocked).isPresent() || awaits(version)) {
+    Predicate<ObjectInfo> applies = object -> !LifecycleRules.matching(rules, object).isEmpty();
+    if (rules.isEmpty()
+        || version.object().filter(applies.negate()).isPresent()
+        || version.object().filter(this::isLocked).isPresent()
+        || awaits(version)) {
       return Optional.empty();
     }
     return Optional.of(
         version.object().isEmpty()
             ? marker(version)
-            : new Due.Version(
-                version.key(),
-                version.versionId(),
-                nameOfLatest(),
-                now -> rules.stream().anyMatch(rule -> DueRules.applies(rule, now))));
+            : new Due.Version(version.key(), version.versionId(), nameOfLatest(), applies));
   }
 
   /** Adds the latest version of the key if it is due, as an object or as a marker left alone. */
@@ -104,7 +113,7 @@ final class VersionScan implements RuleScan {
         .filter(marker -> !awaits(marker))
         .map(this::marker)
         .ifPresent(newest::add);
-    var rules = group.rules();
+    var rules = latest.map(version -> group.of(version.key())).orElse(List.of());
     latest
         .filter(version -> !awaits(version))
         .flatMap(ListedVersion::object)

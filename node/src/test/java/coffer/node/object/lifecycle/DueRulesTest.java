@@ -28,7 +28,7 @@ final class DueRulesTest {
   })
   void expiresObjectByAge(Duration day, Instant modified, Instant now, boolean expires) {
     var rule = rule(Map.of(), OptionalInt.of(1), Optional.empty(), OptionalLong.empty());
-    assertEquals(expires, new DueRules(day, now).expires(rule, object(modified, 10, "")));
+    assertEquals(expires, new DueRules(day, now).expires(List.of(rule), object(modified, 10, "")));
   }
 
   @ParameterizedTest
@@ -41,7 +41,7 @@ final class DueRulesTest {
     var date = Optional.of(Instant.parse("2026-02-01T00:00:00Z"));
     var rule = rule(Map.of(), OptionalInt.empty(), date, OptionalLong.of(5));
     var due = new DueRules(Duration.ofDays(1), now);
-    assertEquals(expires, due.expires(rule, object(Instant.EPOCH, size, "")));
+    assertEquals(expires, due.expires(List.of(rule), object(Instant.EPOCH, size, "")));
   }
 
   @ParameterizedTest
@@ -55,7 +55,7 @@ final class DueRulesTest {
     var both = Map.of("kind", "log", "old", "yes");
     var rule = rule(both, OptionalInt.of(1), Optional.empty(), OptionalLong.empty());
     var due = new DueRules(Duration.ofDays(1), Instant.parse("2026-02-01T00:00:00Z"));
-    assertEquals(expires, due.expires(rule, object(Instant.EPOCH, 1, tags)));
+    assertEquals(expires, due.expires(List.of(rule), object(Instant.EPOCH, 1, tags)));
   }
 
   private static Rule rule(

@@ -30,6 +30,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -195,6 +197,61 @@ final class LifecycleRunTest {
     thread.join();
     assertEquals(List.of(), left(bucket));
     assertMetric("coffer_lifecycle_deleted_total 96");
+  }
+
+  @Test
+  void roundListsTheBucketsOfAllAccountsOnceAndReadsOnlyThoseWithRules() {
+    bucket("rules", NOT_DUE, 0);
+    get(index.createBucket(Samples.bucket("plain", ++streams)));
+    var calls = new ArrayList<IndexCall>();
+    hook =
+        call -> {
+          calls.add(call);
+          return GO;
+        };
+    var accounts = IntStream.range(0, 50).mapToObj("%012d"::formatted).collect(Collectors.toSet());
+    var names = new ArrayList<String>();
+
+    new AccountBuckets(index, () -> accounts)
+        .forEach(
+            outline -> outline.lifecycle().isPresent(),
+            bucket -> names.add(bucket.name() + bucket.lifecycle()));
+
+    assertEquals(List.of("rules" + rules(NOT_DUE)), names);
+    assertEquals(3, calls.size(), calls.toString());
+  }
+
+  @Test
+  void passesOfLargeBucketsWaitForRoomAndAllEnd() {
+    var tags = Map.of("long", "x".repeat((int) LifecycleRun.OPEN_LENGTH_MAX));
+    var all = List.of(bucket("a", DUE, 2_001), bucket("b", DUE, 2_001));
+    all.forEach(bucket -> get(index.replaceBucket(bucket.withTags(tags))));
+
+    start().run();
+
+    assertEquals(
+        List.of("a", "b", "a", "a", "b", "b"),
+        pages.stream().limit(6).map(page -> page.substring(0, 1)).toList());
+    all.forEach(bucket -> assertEquals(List.of(), left(bucket)));
+  }
+
+  @Test
+  void versionsGoOnlyByRulesWhoseFilterMatches() {
+    var rule =
+        "<Rule><Status>Enabled</Status><Filter>%s</Filter><NoncurrentVersionExpiration><NoncurrentDays>1</NoncurrentDays></NoncurrentVersionExpiration></Rule>";
+    var xml =
+        "<LifecycleConfiguration>"
+            + rule.formatted("<ObjectSizeGreaterThan>3</ObjectSizeGreaterThan>")
+            + rule.formatted("<Prefix>b/</Prefix>")
+            + "</LifecycleConfiguration>";
+    var bucket =
+        get(index.replaceBucket(versioned(DUE).withLifecycle(Optional.of(xml)))).orElseThrow();
+    List.of("a", "a", "b/1", "b/1", "c", "c").forEach(key -> put(bucket, key));
+
+    start().run();
+
+    assertEquals(
+        List.of("a", "a", "b/1", "c", "c"), left(bucket).stream().map(each -> each.key()).toList());
   }
 
   @Test

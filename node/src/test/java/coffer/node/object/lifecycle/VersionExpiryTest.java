@@ -46,10 +46,7 @@ final class VersionExpiryTest {
 
   private static List<String> gone(Rule rule, ListedVersion... versions) {
     var expiry =
-        new VersionExpiry(
-            rule,
-            (since, days) -> !NOW.isBefore(since.plus(Duration.ofDays(days))),
-            object -> object.size() > 1);
+        new VersionExpiry(rule, (since, days) -> !NOW.isBefore(since.plus(Duration.ofDays(days))));
     var gone = new ArrayList<ListedVersion>();
     for (var version : versions) {
       gone.addAll(expiry.next(version));
