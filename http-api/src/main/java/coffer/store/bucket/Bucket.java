@@ -28,6 +28,7 @@ public record Bucket(
     Instant created,
     BucketConfiguration configuration,
     long version) {
+  private static final int FIELD_BYTES = 600;
   private static final int SMALL_LENGTH_MAX = 2048;
 
   /** {@code arn:aws:s3express:region:account:bucket/name} or {@code arn:aws:s3:::name}. */
@@ -84,6 +85,11 @@ public record Bucket(
   /** The number of characters that an {@link #outline} leaves out. */
   public long documentLength() {
     return configuration.documentLength();
+  }
+
+  /** An estimate of its memory, for caches. */
+  public long bytes() {
+    return FIELD_BYTES + 2 * documentLength();
   }
 
   /** Whether its documents are so long that it matters how often they are copied or kept. */

@@ -39,6 +39,12 @@ public final class BucketActor {
   /** Idle time after which the actor is stopped. */
   public static final Duration IDLE_MAX = Duration.ofMinutes(2);
 
+  /** Limit of actors on a node, since any name that a client asks for gets one. */
+  public static final int ACTIVE_MAX = (int) (Runtime.getRuntime().maxMemory() / (32 << 10));
+
+  /** Longer documents may not fit into a message of 256 KiB to another node. */
+  private static final long SENT_LENGTH_MAX = 200_000;
+
   /** Limit of waiting messages; further ones are refused with SlowDown. */
   static final int WAITING_MAX = 1000;
 
@@ -176,6 +182,7 @@ public final class BucketActor {
   private final StashBuffer<Command> waiting;
   private final SessionHost host;
   private final SessionRecord sessions;
+  private final HeldKeys keys = new HeldKeys();
   private LocalLease lease = new LocalLease();
   private boolean sweeping;
 
@@ -245,8 +252,8 @@ public final class BucketActor {
                 revokeLease();
                 yield ready(state.with(Optional.empty(), clock.instant()));
               }
-              case CurrentKey asked -> currentKey(state, asked);
-              case OfferKey offer -> offerKey(state, offer);
+              case CurrentKey asked -> currentKey(asked);
+              case OfferKey offer -> offerKey(offer);
               case OfSessions asked -> ofSessions(asked);
               case Ended ended -> Behaviors.unhandled();
             },
@@ -337,7 +344,7 @@ public final class BucketActor {
       replyTo.tell(new Shown(fresh.get(), lease, state.lifeMillis(clock.instant())));
       return Behaviors.same();
     }
-    replyTo.tell(new Known(fresh, BucketState.LEASE.toMillis()));
+    reply(replyTo, new Known(fresh, BucketState.LEASE.toMillis()));
     return ready(state.lent(nanoTime.getAsLong()));
   }
 
@@ -346,9 +353,20 @@ public final class BucketActor {
     var wait = state.lentFor(nanoTime.getAsLong());
     if (ended.work.changes && wait.isPositive()) {
       context.scheduleOnce(wait, ended.work.replyTo, ended.reply);
-    } else {
+    } else if (ended.work.changes) {
       ended.work.replyTo.tell(ended.reply);
+    } else {
+      reply(ended.work.replyTo, ended.reply);
     }
+  }
+
+  /** Another node turns to the index for a bucket that is too long for a message. */
+  private static void reply(ActorRef<Reply> to, Reply reply) {
+    boolean tooLong =
+        reply instanceof Known(var bucket, _)
+            && !to.path().address().hasLocalScope()
+            && bucket.filter(found -> found.documentLength() > SENT_LENGTH_MAX).isPresent();
+    to.tell(tooLong ? Refused.of(new StoreException(Failure.UNAVAILABLE)) : reply);
   }
 
   /** The cached configuration after an answer of the index. */
@@ -377,24 +395,23 @@ public final class BucketActor {
     return Refused.of(new StoreException(Failure.INTERNAL));
   }
 
-  private Behavior<Command> currentKey(BucketState state, CurrentKey asked) {
+  private Behavior<Command> currentKey(CurrentKey asked) {
     var use = new KeyUse(asked.bucketId, asked.keyArn, asked.requester, asked.context);
-    asked.replyTo.tell(held(state, use));
+    asked.replyTo.tell(held(use));
     return Behaviors.same();
   }
 
-  private Behavior<Command> offerKey(BucketState state, OfferKey offer) {
+  private Behavior<Command> offerKey(OfferKey offer) {
     var key = offer.key;
     var use = new KeyUse(offer.bucketId, key.keyArn(), offer.requester, key.context());
-    var changed = state.offered(use, key, clock.instant());
-    offer.replyTo.tell(held(changed, use));
-    return ready(changed);
+    keys.offer(use, key, clock.instant());
+    offer.replyTo.tell(held(use));
+    return Behaviors.same();
   }
 
-  private Held held(BucketState state, KeyUse use) {
+  private Held held(KeyUse use) {
     var now = clock.instant();
-    return state
-        .key(use, now)
+    return keys.key(use, now)
         .map(
             held ->
                 new Held(Optional.of(held.key()), Duration.between(now, held.until()).toMillis()))

@@ -1,9 +1,9 @@
 package coffer.node.bucket;
 
+import coffer.cache.Caches;
 import coffer.store.bucket.Bucket;
-import java.util.Map;
+import com.github.benmanes.caffeine.cache.Cache;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /**
@@ -12,12 +12,13 @@ import java.util.function.LongSupplier;
  * revokes them.
  */
 final class BucketLeases {
-  private static final int HELD_MAX = 10_000;
+  private static final int HEAP_DIVISOR = 128;
 
   private final LongSupplier nanoTime;
-  private final Map<String, Lease> held = new ConcurrentHashMap<>();
+  private final Cache<String, Lease> held =
+      Caches.<String, Lease>ofHeap(HEAP_DIVISOR, (_, lease) -> lease.bucket.bytes()).build();
 
-  private record Lease(Bucket bucket, long untilNanos, LocalLease loan) {}
+  private record Lease(HeldBucket bucket, long untilNanos, LocalLease loan) {}
 
   BucketLeases(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
@@ -28,10 +29,10 @@ final class BucketLeases {
   }
 
   Optional<Bucket> get(String name) {
-    var lease = held.get(name);
+    var lease = held.getIfPresent(name);
     return lease == null || lease.loan.isOver() || lease.untilNanos - now() <= 0
         ? Optional.empty()
-        : Optional.of(lease.bucket);
+        : lease.bucket.get();
   }
 
   /**
@@ -45,14 +46,12 @@ final class BucketLeases {
   /** As above, for a revocable lease. */
   void put(Bucket bucket, long askedAt, long millis, LocalLease loan) {
     if (millis > 0) {
-      if (held.size() >= HELD_MAX) {
-        held.clear();
-      }
-      held.put(bucket.name(), new Lease(bucket, askedAt + millis * 1_000_000, loan));
+
+      held.put(bucket.name(), new Lease(HeldBucket.of(bucket), askedAt + millis * 1_000_000, loan));
     }
   }
 
   void drop(String name) {
-    held.remove(name);
+    held.invalidate(name);
   }
 }

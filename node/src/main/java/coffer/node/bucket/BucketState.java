@@ -4,7 +4,6 @@ import coffer.kms.envelope.SealedKey;
 import coffer.store.bucket.Bucket;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -13,11 +12,9 @@ import java.util.Optional;
  *
  * @param bucket the configuration as last read or written; empty when unknown
  * @param readAt start of that read or write
- * @param keys live bucket keys
  * @param lentUntil when the last lease of another node expires, by a monotonic clock, in ns
  */
-record BucketState(
-    Optional<Bucket> bucket, Instant readAt, Map<KeyUse, HeldKey> keys, long lentUntil) {
+record BucketState(Optional<HeldBucket> bucket, Instant readAt, long lentUntil) {
   /**
    * Time for which the configuration is served before it is read again. A change that did not reach
    * the actor takes this long to become effective, plus {@link #LEASE}; its writer waits for that.
@@ -33,8 +30,6 @@ record BucketState(
   /** Time for which a bucket key is used for new objects. */
   static final Duration KEY_LIFE = Duration.ofMinutes(5);
 
-  private static final int KEYS_MAX = 1000;
-
   /**
    * The state of a new actor.
    *
@@ -42,7 +37,7 @@ record BucketState(
    * @param lent whether an earlier actor may have granted leases
    */
   static BucketState unknown(long nanoTime, boolean lent) {
-    var state = new BucketState(Optional.empty(), Instant.MIN, Map.of(), nanoTime);
+    var state = new BucketState(Optional.empty(), Instant.MIN, nanoTime);
     return lent ? state.lent(nanoTime) : state;
   }
 
@@ -51,17 +46,26 @@ record BucketState(
    *
    * @param requester names the principal that it was created for, and the key material of that time
    */
-  record KeyUse(String bucketId, String keyArn, String requester, Map<String, String> context) {}
+  record KeyUse(String bucketId, String keyArn, String requester, Map<String, String> context) {
+    private static final int FIXED_BYTES = 1000;
+
+    /** An estimate of its memory, with that of a sealed key, which repeats the context. */
+    long bytes() {
+      return FIXED_BYTES
+          + 4L * requester.length()
+          + context.entrySet().stream()
+              .mapToLong(pair -> 200 + 4L * (pair.getKey().length() + pair.getValue().length()))
+              .sum();
+    }
+  }
 
   record HeldKey(SealedKey key, Instant until) {}
 
-  BucketState {
-    keys = Map.copyOf(keys);
-  }
-
   /** The configuration, unless it has expired. */
   Optional<Bucket> fresh(Instant now) {
-    return bucket.filter(known -> now.isBefore(readAt.plus(CONFIGURATION_LIFE)));
+    return bucket
+        .filter(known -> now.isBefore(readAt.plus(CONFIGURATION_LIFE)))
+        .flatMap(HeldBucket::get);
   }
 
   /** The remaining life of the configuration, at most {@link #CONFIGURATION_LIFE}. */
@@ -71,34 +75,16 @@ record BucketState(
   }
 
   BucketState with(Optional<Bucket> read, Instant began) {
-    return new BucketState(read, began, keys, lentUntil);
+    return new BucketState(read.map(HeldBucket::of), began, lentUntil);
   }
 
   /** Records a lease granted at that time. */
   BucketState lent(long nanoTime) {
-    return new BucketState(bucket, readAt, keys, nanoTime + LEASE.toNanos());
+    return new BucketState(bucket, readAt, nanoTime + LEASE.toNanos());
   }
 
   /** The remaining time of the last lease; not positive when it has expired. */
   Duration lentFor(long nanoTime) {
     return Duration.ofNanos(lentUntil - nanoTime);
-  }
-
-  Optional<HeldKey> key(KeyUse use, Instant now) {
-    return Optional.ofNullable(keys.get(use)).filter(held -> now.isBefore(held.until));
-  }
-
-  /** Stores {@code key} unless there is a live one; the first wins. */
-  BucketState offered(KeyUse use, SealedKey key, Instant now) {
-    if (key(use, now).isPresent()) {
-      return this;
-    }
-    var changed = new HashMap<>(keys);
-    changed.values().removeIf(held -> !now.isBefore(held.until));
-    if (changed.size() >= KEYS_MAX) {
-      changed.clear();
-    }
-    changed.put(use, new HeldKey(key, now.plus(KEY_LIFE)));
-    return new BucketState(bucket, readAt, changed, lentUntil);
   }
 }

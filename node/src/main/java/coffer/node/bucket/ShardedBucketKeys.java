@@ -1,5 +1,6 @@
 package coffer.node.bucket;
 
+import coffer.cache.Caches;
 import coffer.kms.envelope.DataKeys;
 import coffer.kms.envelope.SealedKey;
 import coffer.kms.envelope.SealedKey.Purpose;
@@ -24,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The bucket keys of a zone, shared by its nodes through the buckets' actors and cached for as long
@@ -33,14 +33,17 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class ShardedBucketKeys implements BucketKeys {
   private static final Duration TIMEOUT = Duration.ofMillis(500);
-  private static final int HELD_MAX = 10_000;
+  private static final int HEAP_DIVISOR = 256;
 
   private final BucketActors actors;
   private final DataKeys keys;
   private final SealedKeys rights;
   private final Clock clock;
   private final UnresponsiveActors silent = new UnresponsiveActors(System::nanoTime);
-  private final Map<KeyUse, CompletableFuture<Live>> held = new ConcurrentHashMap<>();
+  private final Map<KeyUse, CompletableFuture<Live>> held =
+      Caches.<KeyUse, CompletableFuture<Live>>ofHeap(HEAP_DIVISOR, (use, _) -> use.bytes())
+          .build()
+          .asMap();
 
   private record Live(SealedKey key, Instant until) {}
 
@@ -57,9 +60,7 @@ public final class ShardedBucketKeys implements BucketKeys {
     // After a rotation, neither this cache nor the actor finds the keys of the earlier material.
     var requester = PermissionHolder.of(caller) + " " + rights.states().currentMaterial(keyArn);
     var use = new KeyUse(bucket.id(), keyArn, requester, Map.copyOf(context));
-    if (held.size() > HELD_MAX) {
-      held.clear();
-    }
+
     return held.compute(use, (same, known) -> isUsable(known) ? known : fetch(bucket, use, caller))
         .thenCompose(live -> authorized(live.key(), caller));
   }

@@ -7,7 +7,7 @@ import coffer.node.index.ObjectIndex;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -44,22 +44,28 @@ public final class StandaloneBuckets implements BucketActors {
 
   /** Starts the parent actor. */
   public static StandaloneBuckets start(ActorSystem<?> system, ObjectIndex index, Clock clock) {
-    return start(system, "buckets", index, clock, BucketActor.IDLE_MAX);
+    return start(system, "buckets", index, clock, BucketActor.IDLE_MAX, BucketActor.ACTIVE_MAX);
   }
 
   /**
    * @param name of the parent, unique in the actor system
    * @param idle time after which an idle actor is stopped
+   * @param activeMax beyond so many actors, the least recently asked one is stopped
    */
   static StandaloneBuckets start(
-      ActorSystem<?> system, String name, ObjectIndex index, Clock clock, Duration idle) {
+      ActorSystem<?> system,
+      String name,
+      ObjectIndex index,
+      Clock clock,
+      Duration idle,
+      int activeMax) {
     Behavior<Errand> behavior =
         Behaviors.setup(
             context ->
                 Behaviors.withTimers(
                     timers -> {
                       timers.startTimerWithFixedDelay(new StopIdle(), idle.dividedBy(2));
-                      return new Parent(context, index, clock, idle).behavior();
+                      return new Parent(context, index, clock, idle, activeMax).behavior();
                     }));
     return new StandaloneBuckets(system, system.systemActorOf(behavior, name, Props.empty()));
   }
@@ -92,12 +98,19 @@ public final class StandaloneBuckets implements BucketActors {
     private final ObjectIndex index;
     private final Clock clock;
     private final Duration idle;
+    private final int activeMax;
     private final SessionHost host;
 
     /** Least recently asked first. */
-    private final Map<String, Child> children = new LinkedHashMap<>();
+    private final SequencedMap<String, Child> children = new LinkedHashMap<>();
 
-    private Parent(ActorContext<Errand> context, ObjectIndex index, Clock clock, Duration idle) {
+    private Parent(
+        ActorContext<Errand> context,
+        ObjectIndex index,
+        Clock clock,
+        Duration idle,
+        int activeMax) {
+      this.activeMax = activeMax;
       this.context = context;
       this.index = index;
       this.clock = clock;
@@ -125,6 +138,9 @@ public final class StandaloneBuckets implements BucketActors {
       var present = children.remove(bucket);
       var actor = present == null ? made(bucket) : present.actor;
       children.put(bucket, new Child(actor, System.nanoTime()));
+      if (children.size() > activeMax) {
+        context.stop(children.pollFirstEntry().getValue().actor);
+      }
       return actor;
     }
 

@@ -1,7 +1,7 @@
 package coffer.node.bucket;
 
+import coffer.cache.Caches;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /**
@@ -10,10 +10,11 @@ import java.util.function.LongSupplier;
  */
 final class UnresponsiveActors {
   private static final long PASSED_BY_NANOS = 2_000_000_000L;
-  private static final int REMEMBERED_MAX = 10_000;
+  private static final int HEAP_DIVISOR = 512;
 
   private final LongSupplier nanoTime;
-  private final Map<String, Long> until = new ConcurrentHashMap<>();
+  private final Map<String, Long> until =
+      Caches.<String, Long>ofHeap(HEAP_DIVISOR, (bucket, _) -> bucket.length()).build().asMap();
 
   UnresponsiveActors(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
@@ -35,9 +36,7 @@ final class UnresponsiveActors {
   }
 
   void silent(String bucket) {
-    if (until.size() >= REMEMBERED_MAX) {
-      until.clear();
-    }
+
     until.put(bucket, nanoTime.getAsLong() + PASSED_BY_NANOS);
   }
 

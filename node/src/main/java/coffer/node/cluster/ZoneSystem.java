@@ -94,7 +94,9 @@ final class ZoneSystem implements AutoCloseable {
             .withPassivationStrategy(
                 ClusterShardingSettings.PassivationStrategySettings$.MODULE$
                     .defaults()
-                    .withIdleEntityPassivation(buckets.idle));
+                    .withIdleEntityPassivation(buckets.idle)
+                    .withActiveEntityLimit(BucketActor.ACTIVE_MAX)
+                    .withLeastRecentlyUsedReplacement());
     var started = ClusterSharding.get(system);
     var host =
         new SessionHost(

@@ -1,15 +1,16 @@
 package coffer.node.index;
 
+import coffer.cache.Caches;
 import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexCalls;
 import coffer.node.index.call.IndexReply;
+import coffer.node.index.row.BucketCodec;
 import coffer.node.peer.placement.BucketHome;
 import coffer.store.bucket.Bucket;
-import java.util.Map;
+import com.github.benmanes.caffeine.cache.Cache;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
@@ -20,12 +21,21 @@ import java.util.function.Function;
  */
 final class BucketLookups {
   /** With more buckets in use, some lookups take two calls. */
-  static final int REMEMBERED_MAX = 1 << 16;
+  private static final int REMEMBERED_HEAP_DIVISOR = 128;
+
+  private static final int LARGE_HEAP_DIVISOR = 32;
+
+  private record Large(Bucket bucket, long fingerprint) {}
 
   private final IndexCalls calls;
 
   /** The groups of the buckets that were last found by a referral. */
-  private final Map<String, String> remembered = new ConcurrentHashMap<>();
+  private final Cache<String, String> remembered =
+      Caches.<String, String>ofHeap(REMEMBERED_HEAP_DIVISOR, (name, _) -> name.length()).build();
+
+  /** Large buckets as they were last found. Each lookup has the index confirm or replace them. */
+  private final Cache<String, Large> large =
+      Caches.<String, Large>ofHeap(LARGE_HEAP_DIVISOR, (_, kept) -> kept.bucket.bytes()).build();
 
   BucketLookups(IndexCalls calls) {
     this.calls = calls;
@@ -35,7 +45,7 @@ final class BucketLookups {
    * @param first the group of the name's scope
    */
   CompletionStage<Optional<Bucket>> find(String first, String name) {
-    var group = remembered.get(name);
+    var group = remembered.getIfPresent(name);
     if (group == null) {
       return findFrom(first, name);
     }
@@ -48,8 +58,7 @@ final class BucketLookups {
   }
 
   private CompletionStage<Optional<Bucket>> findFrom(String first, String name) {
-    return calls
-        .call(first, new IndexCall.FindBucket(name), IndexReply.class)
+    return ask(first, name)
         .thenCompose(
             reply ->
                 reply instanceof IndexReply.Elsewhere(var group)
@@ -58,23 +67,42 @@ final class BucketLookups {
   }
 
   private CompletionStage<Optional<Bucket>> findIn(String group, String name) {
-    return calls
-        .call(group, new IndexCall.FindBucket(name), IndexReply.OneBucket.class)
-        .thenApply(IndexReply.OneBucket::bucket)
+    return ask(group, name)
+        .thenApply(reply -> ((IndexReply.OneBucket) reply).bucket())
         .whenComplete(
             (found, failure) -> {
               if (failure == null && found.isPresent()) {
-                remember(name, group);
+                remembered.put(name, group);
               } else {
-                remembered.remove(name);
+                remembered.invalidate(name);
               }
             });
   }
 
-  private void remember(String name, String group) {
-    if (remembered.put(name, group) == null && remembered.size() > REMEMBERED_MAX) {
-      remembered.clear();
-    }
+  /** A large bucket travels, and is decoded, only when it has changed. */
+  private CompletionStage<IndexReply> ask(String group, String name) {
+    var known = Optional.ofNullable(large.getIfPresent(name));
+    return calls
+        .call(
+            group, new IndexCall.FindBucket(name, known.map(Large::fingerprint)), IndexReply.class)
+        .thenApply(
+            reply -> {
+              if (reply instanceof IndexReply.Done) {
+                return new IndexReply.OneBucket(Optional.of(known.orElseThrow().bucket));
+              }
+              if (reply instanceof IndexReply.OneBucket(var found)) {
+                found
+                    .filter(Bucket::isLarge)
+                    .ifPresentOrElse(
+                        bucket ->
+                            large.put(
+                                name,
+                                new Large(
+                                    bucket, BucketCodec.fingerprint(BucketCodec.encode(bucket)))),
+                        () -> large.invalidate(name));
+              }
+              return reply;
+            });
   }
 
   /**

@@ -1,6 +1,7 @@
 package coffer.node.start;
 
 import coffer.audit.Audit;
+import coffer.cache.Caches;
 import coffer.metrics.Metrics;
 import coffer.node.index.RefusedRow;
 import java.time.Clock;
@@ -10,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -18,18 +18,22 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The reports of index rows that fail authentication: a metric, and for each row one record in the
- * audit log, in CloudTrail's format, and one log line, while no more than {@value #ROWS_MAX} rows
- * are known.
+ * audit log, in CloudTrail's format, and one log line, while the row is remembered.
  */
 final class RefusedRowReports implements Consumer<RefusedRow> {
   private static final Logger LOG = LoggerFactory.getLogger(RefusedRowReports.class);
-  private static final int ROWS_MAX = 1024;
+  private static final int REPORTED_BYTES_MAX = 512 << 10;
 
   private final Audit audit;
   private final Clock clock;
   private final String region;
   private final LongAdder refusals = new LongAdder();
-  private final Set<RefusedRow> reported = Collections.newSetFromMap(new ConcurrentHashMap<>());
+  private final Set<RefusedRow> reported =
+      Collections.newSetFromMap(
+          Caches.<RefusedRow, Boolean>ofBytes(
+                  REPORTED_BYTES_MAX, (row, _) -> 200 + 2L * row.name().length())
+              .build()
+              .asMap());
 
   RefusedRowReports(Metrics metrics, Audit audit, Clock clock, String region) {
     this.audit = audit;
@@ -44,9 +48,7 @@ final class RefusedRowReports implements Consumer<RefusedRow> {
   @Override
   public void accept(RefusedRow row) {
     refusals.increment();
-    if (reported.size() >= ROWS_MAX) {
-      reported.clear();
-    }
+
     if (!reported.add(row)) {
       return;
     }

@@ -2,6 +2,7 @@ package coffer.node.bucket;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
@@ -33,6 +34,17 @@ final class BucketLeasesTest {
   void configurationWithoutLeaseIsNotCached() {
     leases.put(SampleBucket.BUCKET, leases.now(), 0);
     assertEquals(Optional.empty(), leases.get("bucket"));
+  }
+
+  @Test
+  void leaseDoesNotKeepALargeBucketInMemory() {
+    var large = SampleBucket.BUCKET.withLifecycle(Optional.of("x".repeat(50_000)));
+    leases.put(large, leases.now(), LEASE_MILLIS);
+    assertEquals(leases.get("bucket"), Optional.of(large));
+
+    var held = assertInstanceOf(HeldBucket.Large.class, HeldBucket.of(large));
+    held.bucket().clear();
+    assertEquals(Optional.empty(), held.get());
   }
 
   @Test

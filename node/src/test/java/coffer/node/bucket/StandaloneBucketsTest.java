@@ -38,7 +38,7 @@ final class StandaloneBucketsTest {
   }
 
   private StandaloneBuckets buckets(String parent, Duration idle) {
-    return StandaloneBuckets.start(KIT.system(), parent, rows.index(), Clock.systemUTC(), idle);
+    return StandaloneBuckets.start(KIT.system(), parent, rows.index(), Clock.systemUTC(), idle, 10);
   }
 
   private static Shown shown(StandaloneBuckets buckets) {
@@ -65,7 +65,7 @@ final class StandaloneBucketsTest {
   void actorStaysUntilItsSessionsHaveExpired() throws InterruptedException {
     var clock = new MovableClock(Instant.EPOCH);
     var idle = Duration.ofMillis(600);
-    var buckets = StandaloneBuckets.start(KIT.system(), "stays", rows.index(), clock, idle);
+    var buckets = StandaloneBuckets.start(KIT.system(), "stays", rows.index(), clock, idle, 10);
     var session = SampleSession.of("1", "ann", clock);
     buckets.ask(NAME, self -> new Issue(session, self), LIMIT).toCompletableFuture().join();
     Thread.sleep(idle.multipliedBy(2));
@@ -84,6 +84,22 @@ final class StandaloneBucketsTest {
       assertTrue(System.nanoTime() < deadline, "the actor stays for ever");
       Thread.sleep(10);
     }
+  }
+
+  @Test
+  void namesOfMissingBucketsPushOutTheLeastRecentActor() {
+    rows.rows.put(NAME, SampleBucket.BUCKET);
+    var buckets = buckets("crowded", Duration.ofMinutes(1));
+    buckets.ask(NAME, Find::new, LIMIT).toCompletableFuture().join();
+    shown(buckets);
+    for (int i = 0; i < 10; i++) {
+      buckets.ask("missing" + i, Find::new, LIMIT).toCompletableFuture().join();
+    }
+    int reads = rows.reads.get();
+
+    buckets.ask(NAME, Find::new, LIMIT).toCompletableFuture().join();
+
+    assertEquals(reads + 1, rows.reads.get(), "another actor reads it anew");
   }
 
   @Test

@@ -6,11 +6,13 @@ import static coffer.node.index.TwoGroups.bucket;
 import static coffer.node.peer.placement.GroupDirectory.OBJECTS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.index.decision.Decision;
 import coffer.node.index.record.Samples;
+import coffer.node.index.row.BucketCodec;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.peer.placement.BucketHome;
@@ -79,6 +81,31 @@ final class BucketLookupsTest {
     assertEquals(List.of(OBJECTS, OBJECTS, OBJECTS), groups.asked);
     assertEquals(0, groups.rows(REGION).count(RowKeys.BUCKET));
     assertEquals(1, groups.rows(OBJECTS).count(RowKeys.OBJECT));
+  }
+
+  @Test
+  void largeBucketIsSentOnlyWhenItHasChanged() {
+    var other = groups.gateway();
+    var bucket = create("large", 1).withPolicy(Optional.of("{}"));
+    for (var text : List.of("a", "b")) {
+      bucket =
+          get(other.replaceBucket(bucket.withLifecycle(Optional.of(text.repeat(50_000)))))
+              .orElseThrow();
+      var found = get(index.findBucket("large")).orElseThrow();
+      assertEquals(bucket, found);
+      assertSame(found, get(index.findBucket("large")).orElseThrow());
+      assertEquals(
+          bucket.version(), BucketCodec.fingerprint(BucketCodec.encode(found)) >>> Integer.SIZE);
+    }
+    var sameVersion = bucket.withLifecycle(Optional.of("c".repeat(50_000)));
+    groups
+        .rows(REGION)
+        .apply(
+            new Decision<>(
+                new RowChanges().put(RowKeys.bucket("large"), BucketCodec.encode(sameVersion)), 0));
+    assertEquals(Optional.of(sameVersion), get(index.findBucket("large")));
+    get(other.deleteBucket(bucket));
+    assertEquals(Optional.empty(), get(index.findBucket("large")));
   }
 
   @Test

@@ -4,6 +4,7 @@ import static coffer.policy.ConditionKey.always;
 import static coffer.policy.ConditionKey.maybe;
 import static coffer.policy.ConditionKey.member;
 
+import coffer.cache.Caches;
 import coffer.http.s3.access.DeliveryAccess.Delivery;
 import coffer.leniency.Leniency;
 import coffer.leniency.Strictness;
@@ -13,9 +14,9 @@ import coffer.policy.ServiceTable;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,7 +27,7 @@ import org.slf4j.LoggerFactory;
 public final class LifecycleAccess {
   private static final Logger LOG = LoggerFactory.getLogger(LifecycleAccess.class);
   private static final String SERVICE = "lifecycle.s3.amazonaws.com";
-  private static final int REPORTED_MAX = 10_000;
+  private static final int REPORTED_BYTES_MAX = 256 << 10;
 
   /** The keys of CreateSession that the service's request has. */
   private static final ServiceTable<Delivery> KEYS =
@@ -41,7 +42,11 @@ public final class LifecycleAccess {
   private final InstantSource clock;
 
   /** The configurations whose refusal has been logged, by id and version of the bucket. */
-  private final Set<String> reported = ConcurrentHashMap.newKeySet();
+  private final Set<String> reported =
+      Collections.newSetFromMap(
+          Caches.<String, Boolean>ofBytes(REPORTED_BYTES_MAX, (id, _) -> id.length())
+              .build()
+              .asMap());
 
   public LifecycleAccess(Strictness strictness, InstantSource clock) {
     this.strictness = strictness;
@@ -55,9 +60,7 @@ public final class LifecycleAccess {
         || allowsSession(bucket)) {
       return true;
     }
-    if (reported.size() >= REPORTED_MAX) {
-      reported.clear();
-    }
+
     if (reported.add(bucket.id() + "/" + bucket.version())) {
       LOG.warn(
           "strict mode: the lifecycle rules of {} do not run, since its policy does not allow"

@@ -1,12 +1,12 @@
 package coffer.node.cluster.census;
 
+import coffer.cache.Caches;
 import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.Scope;
 import coffer.node.storage.SuspectChunks;
 import coffer.node.storage.repair.LocalCopies;
 import java.util.Map;
 import java.util.OptionalInt;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
@@ -14,9 +14,10 @@ import java.util.stream.Stream;
  * have such a blob are told, so that what a client runs into shows in the health.
  */
 public final class ReadFindings implements SuspectChunks {
-  private static final int BLOBS_MAX = 10_000;
+  private static final int BYTES_MAX = 2 << 20;
 
-  private final Map<String, Integer> chunks = new ConcurrentHashMap<>();
+  private final Map<String, Integer> chunks =
+      Caches.<String, Integer>ofBytes(BYTES_MAX, (blobId, _) -> blobId.length()).build().asMap();
   private final LocalCopies own;
   private final NodeCopies nodes;
   private final ClusterView view;
@@ -39,7 +40,7 @@ public final class ReadFindings implements SuspectChunks {
 
   @Override
   public void unreadable(Scope scope, String blobId, int chunk) {
-    makeRoom();
+
     chunks.put(blobId, chunk);
     var map = view.map();
     Stream.concat(map.slots(scope, blobId).stream(), map.copies(scope, blobId).stream())
@@ -52,14 +53,8 @@ public final class ReadFindings implements SuspectChunks {
 
   /** Reports a blob that its sound pieces do not make up. */
   public void withoutCopy(String blobId) {
-    makeRoom();
-    chunks.putIfAbsent(blobId, ALL);
-  }
 
-  private void makeRoom() {
-    if (chunks.size() >= BLOBS_MAX) {
-      chunks.clear();
-    }
+    chunks.putIfAbsent(blobId, ALL);
   }
 
   @Override

@@ -352,7 +352,15 @@ public sealed interface IndexCall {
   /** Lists the sums of outboxes, from a name on. Only the group of objects is asked. */
   record ListOutboxes(String from, int limit) implements Read {}
 
-  record FindBucket(String name) implements Read {}
+  /**
+   * @param known the {@link coffer.node.index.row.BucketCodec#fingerprint} of the bucket as the
+   *     caller has it. If that is still right, the reply may be {@link IndexReply.Done}
+   */
+  record FindBucket(String name, Optional<Long> known) implements Read {
+    public FindBucket(String name) {
+      this(name, Optional.empty());
+    }
+  }
 
   /** As {@link coffer.store.job.JobRows#list}. Earlier versions refuse it. */
   record ListJobRows(String prefix, String after, int limit) implements Read {}

@@ -1,21 +1,20 @@
 package coffer.node.index.database;
 
+import coffer.cache.Caches;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.store.event.Target;
+import com.github.benmanes.caffeine.cache.Cache;
 import java.nio.ByteBuffer;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A cache of the rows of buckets, which every request reads, and of targets, which every event
  * reads. They seldom change, and any write to one empties it.
  */
 final class ConfigurationRows {
-  private static final int ROWS_MAX = 256;
-  private static final int KEPT_BYTES_MAX = 4096;
+  private static final int HEAP_DIVISOR = 64;
   private static final long CHANGING = Long.MAX_VALUE;
   private static final byte[] TARGETS = RowKeys.keyRing(Target.ROWS);
 
@@ -24,7 +23,10 @@ final class ConfigurationRows {
    */
   private record Kept(long sequence, Optional<byte[]> row) {}
 
-  private final Map<ByteBuffer, Kept> kept = new ConcurrentHashMap<>();
+  private final Cache<ByteBuffer, Kept> kept =
+      Caches.<ByteBuffer, Kept>ofHeap(
+              HEAP_DIVISOR, (key, found) -> key.capacity() + (long) found.row.orElseThrow().length)
+          .build();
 
   /** Sequence number of the last write to such a row, or {@link #CHANGING}. */
   private volatile long since;
@@ -42,7 +44,7 @@ final class ConfigurationRows {
   /** Call before writing changes that they {@link #areIn}. One writer at a time. */
   void changing() {
     since = CHANGING;
-    kept.clear();
+    kept.invalidateAll();
   }
 
   /**
@@ -71,16 +73,13 @@ final class ConfigurationRows {
 
   private Optional<byte[]> cached(long from, long sequence, IndexView below, byte[] key) {
     var name = ByteBuffer.wrap(key);
-    var known = kept.get(name);
+    var known = kept.getIfPresent(name);
     // Cached since the last write to such a row, so the snapshot has the same row.
     if (known != null && known.sequence >= from && since == from) {
       return known.row;
     }
     var row = below.get(key);
-    if (row.isPresent() && row.get().length <= KEPT_BYTES_MAX) {
-      if (kept.size() >= ROWS_MAX) {
-        kept.clear();
-      }
+    if (row.isPresent()) {
       kept.put(name, new Kept(sequence, row));
     }
     return row;

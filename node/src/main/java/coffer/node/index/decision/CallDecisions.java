@@ -4,8 +4,10 @@ import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexCall.RingWrite;
 import coffer.node.index.call.IndexReply;
 import coffer.node.index.record.ObjectRecord;
+import coffer.node.index.row.BucketCodec;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.PositionCodec;
+import coffer.node.index.row.RowKeys;
 import coffer.store.object.ObjectInfo;
 import java.time.Instant;
 import java.util.List;
@@ -136,7 +138,11 @@ public final class CallDecisions {
   /** The answer of a read; fails with {@link coffer.store.StoreException} when it is refused. */
   public static IndexReply read(IndexView view, IndexCall.Read read) {
     return switch (read) {
-      case IndexCall.FindBucket(var name) -> BucketDecisions.lookUp(view, name);
+      case IndexCall.FindBucket(var name, var known) ->
+          known.isPresent()
+                  && view.get(RowKeys.bucket(name)).map(BucketCodec::fingerprint).equals(known)
+              ? new IndexReply.Done()
+              : BucketDecisions.lookUp(view, name);
       case IndexCall.ListBuckets list -> BucketDecisions.page(view, list);
       case IndexCall.Find(var bucket, var key, var infoOnly, var versionId, var partless) ->
           new IndexReply.Found(

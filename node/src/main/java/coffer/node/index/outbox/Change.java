@@ -19,7 +19,7 @@ import java.util.Optional;
 /**
  * What a write did to an object.
  *
- * @param bucket as stored, and not as the caller knew it
+ * @param bucket the outline of the stored one, and not as the caller knew it
  * @param versionId empty for the version {@code null}
  * @param written the version's new row; empty for deletions and delete markers
  * @param changes of the decision

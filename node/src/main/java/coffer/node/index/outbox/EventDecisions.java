@@ -31,9 +31,12 @@ import java.util.function.Supplier;
 public final class EventDecisions {
   private static final String DOUBTED_TARGET = "UnconfirmedTarget";
 
+  /**
+   * @param bucket its outline
+   */
   private record Subscribed(Bucket bucket, List<Subscriber> subscribers) {}
 
-  private final ParsedRows<Subscribed> buckets = new ParsedRows<>();
+  private final ParsedRows<Subscribed> buckets = new ParsedRows<>(64);
   private final TargetRows targets;
   private final Bounds bounds;
   private final QueueAdmission queues;
@@ -165,6 +168,6 @@ public final class EventDecisions {
   }
 
   private static Subscribed subscribed(Bucket bucket) {
-    return new Subscribed(bucket, Subscriber.of(bucket));
+    return new Subscribed(bucket.outline(), Subscriber.of(bucket));
   }
 }

@@ -1,36 +1,41 @@
 package coffer.node.index.outbox;
 
+import coffer.cache.Caches;
+import com.github.benmanes.caffeine.cache.Cache;
 import java.util.Arrays;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /** A cache of what rows mean. It compares their bytes, so it is never stale. */
 final class ParsedRows<T> {
-  private static final int ROWS_MAX = 4096;
-  private static final long BYTES_MAX = 16 << 20;
+  /** A row, and about twice its size for what it means. */
+  private static final int BYTES_PER_ROW_BYTE = 3;
 
   private record Parsed<T>(byte[] row, T value) {}
 
-  private final Map<String, Parsed<T>> known = new ConcurrentHashMap<>();
-  private long bytes;
+  private final Cache<String, Parsed<T>> known;
+
+  /**
+   * @param heapDivisor as in {@link Caches#ofHeap}
+   */
+  ParsedRows(int heapDivisor) {
+    known =
+        Caches.<String, Parsed<T>>ofHeap(
+                heapDivisor, (_, parsed) -> (long) BYTES_PER_ROW_BYTE * parsed.row().length)
+            .build();
+  }
+
+  /** For rows of targets, which are short. */
+  ParsedRows() {
+    this(512);
+  }
 
   T of(String name, byte[] row, Supplier<T> parse) {
-    var found = known.get(name);
+    var found = known.getIfPresent(name);
     if (found != null && Arrays.equals(found.row(), row)) {
       return found.value();
     }
     var value = parse.get();
-    keep(name, new Parsed<>(row, value));
+    known.put(name, new Parsed<>(row, value));
     return value;
-  }
-
-  private synchronized void keep(String name, Parsed<T> parsed) {
-    if (known.size() >= ROWS_MAX || bytes > BYTES_MAX) {
-      known.clear();
-      bytes = 0;
-    }
-    known.put(name, parsed);
-    bytes += parsed.row().length;
   }
 }

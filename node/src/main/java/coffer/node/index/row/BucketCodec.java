@@ -8,6 +8,7 @@ import coffer.store.bucket.PublicAccessBlock;
 import coffer.store.bucket.Versioning;
 import java.util.Map;
 import java.util.Optional;
+import java.util.zip.CRC32C;
 
 /**
  * The codec of bucket rows: id (16 bytes), kind (1 byte: 0 directory, 1 general purpose), account,
@@ -141,6 +142,29 @@ public final class BucketCodec {
       case 2 -> Optional.of(Versioning.SUSPENDED);
       default -> throw new CorruptRowException("unknown code");
     };
+  }
+
+  /**
+   * Tells the rows of one name apart: the low half of the version, and the CRC32C of the row, since
+   * a restore can bring a version about twice.
+   */
+  public static long fingerprint(byte[] row) {
+    var reader = new RowReader(row, VERSION);
+    reader.id();
+    reader.oneOf(KINDS);
+    reader.skipBytes().skipBytes();
+    reader.optional(reader::skipBytes);
+    reader.optional(reader::skipBytes);
+    reader.instant();
+    SharedCodecs.sse(reader);
+    reader.optional(reader::skipBytes);
+    reader.flag();
+    for (int text = 0; text < 3; text++) {
+      reader.optional(reader::skipBytes);
+    }
+    var sum = new CRC32C();
+    sum.update(row);
+    return reader.number() << Integer.SIZE | sum.getValue();
   }
 
   /** Decodes only the bucket's id. */

@@ -1,5 +1,6 @@
 package coffer.node.peer.placement;
 
+import coffer.cache.Caches;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -7,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 /** A node for each slot of each partition. A node that has several slots uses a drive for each. */
 public final class SlotTable {
   /** Several times the number of different questions that one status asks of a table. */
-  private static final int FINDINGS_MAX = 32;
+  private static final int FINDINGS_BYTES_MAX = 512 << 10;
+
+  /** Questions and answers are about nodes, each of which takes so much in them. */
+  private static final long FINDING_BYTES_PER_NODE = 200;
 
   private final List<String> nodes;
   private final int width;
@@ -25,7 +28,10 @@ public final class SlotTable {
   private final char[] slots;
 
   private volatile @Nullable List<Spread> spreads;
-  private final Map<Question<?>, Object> findings = new ConcurrentHashMap<>();
+  private final Map<Question<?>, Object> findings =
+      Caches.<Question<?>, Object>ofBytes(FINDINGS_BYTES_MAX, (_, _) -> findingBytes())
+          .build()
+          .asMap();
 
   /**
    * A pure function of a table that walks all its partitions. Implement it with a record of the
@@ -131,12 +137,14 @@ public final class SlotTable {
     var known = (T) findings.get(question);
     if (known == null) {
       known = question.answer(this);
-      if (findings.size() >= FINDINGS_MAX) {
-        findings.clear();
-      }
+
       findings.put(question, known);
     }
     return known;
+  }
+
+  private long findingBytes() {
+    return FINDING_BYTES_PER_NODE * nodes.size();
   }
 
   @Override

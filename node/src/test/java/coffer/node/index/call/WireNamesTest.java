@@ -55,7 +55,7 @@ final class WireNamesTest {
       Elsewhere(group)
       Events(events, last)
       Find(bucket, key, infoOnly, versionId, partless)
-      FindBucket(name)
+      FindBucket(name, known)
       FindUpload(bucket, key, uploadId)
       Flag(value)
       Found(object)

@@ -9,6 +9,8 @@ import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.store.event.Target;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** Tests of the cache of the rows of buckets and targets. */
@@ -98,11 +100,25 @@ final class ConfigurationRowsTest {
   }
 
   @Test
-  void longRowsAreNotCached() {
-    var rows = new CountedRows().put(KEY, "x".repeat(5000));
+  void longRowsAreCachedWithinABoundOfBytes() {
+    var rows = new CountedRows().put(KEY, "x".repeat(1 << 20));
     read(5, rows);
     read(5, rows);
+    assertEquals(1, rows.asked());
 
-    assertEquals(2, rows.asked());
+    var row = Optional.of(new byte[(int) (Runtime.getRuntime().maxMemory() / 1000)]);
+    var asked = new AtomicInteger();
+    var view =
+        configuration.over(
+            5,
+            rows.lookingUpBy(
+                _ -> {
+                  asked.incrementAndGet();
+                  return row;
+                }));
+    for (int i = 0; i < 200; i++) {
+      view.get(RowKeys.bucket("b" + i % 100));
+    }
+    assertTrue(asked.get() >= 200 - 1000 / 64, asked + " rows were read");
   }
 }
