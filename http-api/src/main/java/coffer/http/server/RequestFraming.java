@@ -33,6 +33,9 @@ final class RequestFraming {
     CHUNKED
   }
 
+  /** The end of the last header, and the empty line. */
+  private static final int HEAD_END_BYTES = 4;
+
   private final int headBytesMax;
   private final int stopsMax;
   private final LongPredicate waitsFor;
@@ -99,7 +102,9 @@ final class RequestFraming {
         continue;
       }
       byte next = bytes[at++];
-      if (++headBytes > headBytesMax) {
+      // Cut off at the end of a line, a head could be complete, and would be served.
+      boolean endsLine = next == '\r' || next == '\n';
+      if (++headBytes > headBytesMax + (endsLine ? HEAD_END_BYTES : 0)) {
         tooLong = true;
         return at - from;
       }

@@ -73,10 +73,10 @@ final class RequestLimits
 
   private static final Duration HEAD_TIME_MAX = Duration.ofSeconds(20);
 
-  /** A header that makes the parser respond with 431, anywhere in a head. */
+  /** A header that makes the parser respond with 431, after any part of a name or value. */
   private static final ByteString OVERSIZED_HEADER =
       ByteString.fromString(
-          "\r\nx-too-long: " + "x".repeat(WireSettings.HEADER_VALUE_CHARS_MAX + 1));
+          ":\r\nx-too-long: " + "x".repeat(WireSettings.HEADER_VALUE_CHARS_MAX + 1));
 
   private static final StreamTcpException MEMORY_EXCEEDED =
       new StreamTcpException("connection closed to free memory: its data was not consumed in time");

@@ -29,6 +29,18 @@ final class RequestFramingTest {
     assertFalse(framing.headTooLong());
   }
 
+  /** The parser would take the rest for the next request, or a part of the head for all of it. */
+  @Test
+  void longHeadIsNeverCutAtTheEndOfALine() {
+    var head = "GET / HTTP/1.1\r\nA: b\r\nC: d\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
+    for (int limit = 1; limit <= head.length; limit++) {
+      var framing = new RequestFraming(limit, 16, length -> false);
+      int passed = framing.scan(head, 0);
+      assertEquals(limit < head.length - 4, framing.headTooLong());
+      assertEquals(framing.headTooLong(), head[passed - 1] >= ' ');
+    }
+  }
+
   @Test
   void longBodyIsPassedSeparately() {
     var head = "PUT / HTTP/1.1\r\nContent-Length: 20000\r\n\r\n";
