@@ -8,6 +8,7 @@ import coffer.policy.ConditionOperator.Comparison;
  */
 final class ArnPattern implements Comparison {
   private static final int PARTS = 6;
+  private static final long SPLIT_STEPS = 50;
 
   private final boolean anything;
   private final String[] parts;
@@ -22,13 +23,14 @@ final class ArnPattern implements Comparison {
   }
 
   @Override
-  public boolean holdsFor(String arn) {
+  public boolean holdsFor(String arn, Steps steps) {
+    steps.take(SPLIT_STEPS + arn.length());
     var given = arn.split(":", PARTS);
     if (parts.length != PARTS || given.length != PARTS) {
       return anything;
     }
     for (int part = 0; part < PARTS; part++) {
-      if (!Wildcard.matches(parts[part], given[part])) {
+      if (!Wildcard.matches(parts[part], given[part], false, steps)) {
         return false;
       }
     }

@@ -20,6 +20,8 @@ record Condition(
     List<String> values,
     List<Comparison> comparisons) {
 
+  private static final long VALUE_STEPS = 8;
+
   private static final Set<String> CALLER_KEYS =
       Set.of(
           "aws:principalaccount",
@@ -92,13 +94,13 @@ record Condition(
    * @param allow the effect of the statement, which is the result for a key or variable that is
    *     {@link ConditionValues#EVALUATED_LATER}
    */
-  boolean holds(ConditionValues request, boolean allow) {
-    var given = request.of(key);
+  boolean holds(ConditionValues request, boolean allow, Steps steps) {
+    var given = steps.lookUp(request, key);
     if (given == ConditionValues.EVALUATED_LATER) {
       return allow;
     }
     if (operator == ConditionOperator.Null) {
-      return equalsOne(given.isEmpty() ? "true" : "false", request);
+      return equalsOne(given.isEmpty() ? "true" : "false", request, steps);
     }
     if (given.isEmpty()) {
       return switch (quantifier) {
@@ -107,19 +109,19 @@ record Condition(
         case ALL_VALUES -> true;
       };
     }
-    return compares(given, request) == allow || isPending(request) ? allow : !allow;
+    return compares(given, request, steps) == allow || isPending(request, steps) ? allow : !allow;
   }
 
-  private boolean isPending(ConditionValues request) {
+  private boolean isPending(ConditionValues request, Steps steps) {
     for (var value : values) {
-      if (PolicyVariables.arePending(value, request)) {
+      if (PolicyVariables.arePending(value, request, steps)) {
         return true;
       }
     }
     return false;
   }
 
-  private boolean compares(List<String> given, ConditionValues request) {
+  private boolean compares(List<String> given, ConditionValues request, Steps steps) {
     boolean all =
         switch (quantifier) {
           case SINGLE -> operator.negated();
@@ -127,21 +129,24 @@ record Condition(
           case ALL_VALUES -> true;
         };
     for (var value : given) {
-      if ((equalsOne(value, request) != operator.negated()) != all) {
+      if ((equalsOne(value, request, steps) != operator.negated()) != all) {
         return !all;
       }
     }
     return all;
   }
 
-  private boolean equalsOne(String given, ConditionValues request) {
+  private boolean equalsOne(String given, ConditionValues request, Steps steps) {
     for (int at = 0; at < comparisons.size(); at++) {
       var comparison = comparisons.get(at);
+      // The search for variables takes many characters at a time.
+      steps.take(VALUE_STEPS + values.get(at).length() / 4);
       if (PolicyVariables.areIn(values.get(at))) {
-        var value = PolicyVariables.resolve(values.get(at), request, operator.takesPatterns());
-        comparison = value == null ? never -> false : operator.comparison(value).orElseThrow();
+        var value =
+            PolicyVariables.resolve(values.get(at), request, operator.takesPatterns(), steps);
+        comparison = value == null ? (_, _) -> false : operator.comparison(value).orElseThrow();
       }
-      if (comparison.holdsFor(given)) {
+      if (comparison.holdsFor(given, steps)) {
         return true;
       }
     }

@@ -1,6 +1,7 @@
 package coffer.policy;
 
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The condition operators of IAM, which compare a value of the request with a value of the policy.
@@ -37,6 +38,8 @@ enum ConditionOperator {
   ArnNotLike(Operand.ARN),
   Null(Operand.ANYTHING);
 
+  private static final int ADDRESS_STEPS = 200;
+
   private final Operand operand;
 
   ConditionOperator(Operand operand) {
@@ -62,7 +65,23 @@ enum ConditionOperator {
      * The comparison before negation; the caller inverts the result for a {@link #negated}
      * operator.
      */
-    boolean holdsFor(String given);
+    boolean holdsFor(String given, Steps steps);
+
+    /** A comparison with a text, which ends at once if the lengths differ. */
+    static Comparison ofText(String value, Predicate<String> same) {
+      return (given, steps) -> {
+        steps.take(given.length() == value.length() ? given.length() : 0);
+        return same.test(given);
+      };
+    }
+
+    /** A comparison that has to parse the request's value. */
+    static Comparison parsing(long parserSteps, Predicate<String> holds) {
+      return (given, steps) -> {
+        steps.take(parserSteps + given.length());
+        return holds.test(given);
+      };
+    }
   }
 
   static Optional<ConditionOperator> named(String name) {
@@ -123,10 +142,11 @@ enum ConditionOperator {
   /** Parses a value of a policy; empty if the value is invalid for this operator. */
   Optional<Comparison> comparison(String value) {
     return switch (this) {
-      case StringEquals, StringNotEquals -> Optional.of(value::equals);
+      case StringEquals, StringNotEquals -> Optional.of(Comparison.ofText(value, value::equals));
       case StringEqualsIgnoreCase, StringNotEqualsIgnoreCase ->
-          Optional.of(value::equalsIgnoreCase);
-      case StringLike, StringNotLike -> Optional.of(given -> Wildcard.matches(value, given));
+          Optional.of(Comparison.ofText(value, value::equalsIgnoreCase));
+      case StringLike, StringNotLike ->
+          Optional.of((given, steps) -> Wildcard.matches(value, given, false, steps));
       case ArnEquals, ArnLike, ArnNotEquals, ArnNotLike -> Optional.of(ArnPattern.of(value));
       case NumericEquals, NumericNotEquals -> ValueOrder.ofNumber(value, sign -> sign == 0);
       case NumericLessThan -> ValueOrder.ofNumber(value, sign -> sign < 0);
@@ -140,9 +160,10 @@ enum ConditionOperator {
       case DateGreaterThanEquals -> ValueOrder.ofDate(value, sign -> sign >= 0);
       case Bool, Null ->
           value.equalsIgnoreCase("true") || value.equalsIgnoreCase("false")
-              ? Optional.of(value::equalsIgnoreCase)
+              ? Optional.of(Comparison.ofText(value, value::equalsIgnoreCase))
               : Optional.empty();
-      case IpAddress, NotIpAddress -> Cidr.parse(value).map(block -> block::contains);
+      case IpAddress, NotIpAddress ->
+          Cidr.parse(value).map(block -> Comparison.parsing(ADDRESS_STEPS, block::contains));
     };
   }
 }

@@ -21,19 +21,38 @@ public final class CopiedResource {
    * @param policy of the copy
    */
   public static Verdict evaluate(
-      AccessRequest request, String copy, String original, Optional<PolicyDocument> policy) {
+      AccessRequest request,
+      String copy,
+      String original,
+      Optional<PolicyDocument> policy,
+      Steps steps) {
+    return PolicyEvaluator.within(
+        request, PolicyType.IDENTITY, () -> decide(request, copy, original, policy, steps));
+  }
+
+  private static Verdict decide(
+      AccessRequest request,
+      String copy,
+      String original,
+      Optional<PolicyDocument> policy,
+      Steps steps) {
     var resource = original + request.resource().substring(copy.length());
     var ofOriginal =
         PolicyEvaluator.evaluate(
             new AccessRequest(
-                request.principal(), request.action(), resource, request.conditions()));
+                request.principal(), request.action(), resource, request.conditions()),
+            steps);
     if (ofOriginal.decision() != Decision.NO_MATCH) {
       return ofOriginal;
     }
+    var ofCopy = PolicyEvaluator.evaluate(request, steps);
+    if (ofCopy instanceof Verdict.Denied denied && denied.tooCostly()) {
+      return denied;
+    }
     boolean byAccident =
-        PolicyEvaluator.evaluate(request).allowed()
-            && !isGrantedByName(request, copy)
-            && policy.filter(own -> namesCaller(own.grantee(request))).isEmpty();
+        ofCopy.allowed()
+            && !isGrantedByName(request, copy, steps)
+            && policy.filter(own -> namesCaller(own.grantee(request, steps))).isEmpty();
     return byAccident ? ofOriginal : ALLOWED;
   }
 
@@ -41,7 +60,7 @@ public final class CopiedResource {
     return named == Grantee.CALLER || named == Grantee.ISSUER;
   }
 
-  private static boolean isGrantedByName(AccessRequest request, String copy) {
+  private static boolean isGrantedByName(AccessRequest request, String copy, Steps steps) {
     var caller = request.principal();
     return Stream.concat(
             caller.policies().stream(),
@@ -49,7 +68,7 @@ public final class CopiedResource {
         .flatMap(policy -> policy.statements().stream())
         .filter(statement -> statement.allow() && !statement.notResources())
         .filter(statement -> statement.resources().stream().anyMatch(one -> names(one, copy)))
-        .anyMatch(statement -> statement.match(request) != Grantee.NONE);
+        .anyMatch(statement -> statement.match(request, steps) != Grantee.NONE);
   }
 
   /** Whether a resource of a statement is the ARN, what is in it, or a pattern that extends it. */

@@ -30,15 +30,33 @@ public final class IdentityPolicies {
   public static boolean acceptsGrant(AccessRequest request) {
     return switch (request.principal().type()) {
       case ROOT, USER, SERVICE, ANONYMOUS -> true;
-      case ASSUMED_ROLE, FEDERATED_USER -> PolicyEvaluator.byCeilings(request).allowed();
+      case ASSUMED_ROLE, FEDERATED_USER ->
+          PolicyEvaluator.within(
+                  request,
+                  PolicyType.SESSION,
+                  () -> PolicyEvaluator.byCeilings(request, new Steps()))
+              .allowed();
     };
   }
 
-  /** Evaluates several policies together. */
+  /** Evaluates several policies together. They deny if they take too many {@link Steps}. */
   public static Decision decide(List<PolicyDocument> policies, AccessRequest request) {
+    return decide(policies, request, new Steps());
+  }
+
+  /** The same with steps that the caller counts. */
+  public static Decision decide(List<PolicyDocument> policies, AccessRequest request, Steps steps) {
+    try {
+      return combined(policies, request, steps);
+    } catch (Steps.Exceeded tooCostly) {
+      return Decision.DENY;
+    }
+  }
+
+  static Decision combined(List<PolicyDocument> policies, AccessRequest request, Steps steps) {
     var decision = Decision.NO_MATCH;
     for (var policy : policies) {
-      switch (policy.evaluate(request)) {
+      switch (policy.evaluate(request, steps)) {
         case DENY -> {
           return Decision.DENY;
         }

@@ -46,7 +46,7 @@ public record PolicyComparison(
   private Optional<Set<Rule>> rules(PolicyDocument policy, String arn) {
     var rules = new HashSet<Rule>();
     for (var statement : policy.statements()) {
-      if (!statement.namesAction(action)) {
+      if (!statement.namesAction(action, Steps.unlimited())) {
         continue;
       }
       var matching =

@@ -28,9 +28,11 @@ public final class PolicyDocument {
   private final String json;
   private final List<Statement> statements;
   private final Set<String> conditionKeys;
+  private final long bytes;
 
   private PolicyDocument(String json, List<Statement> statements) {
     this.json = json;
+    this.bytes = ParsedDocuments.bytes(json);
     this.statements = List.copyOf(statements);
     this.conditionKeys =
         statements.stream().flatMap(Statement::keys).collect(Collectors.toUnmodifiableSet());
@@ -65,6 +67,11 @@ public final class PolicyDocument {
   /** The JSON text as submitted, without a byte order mark. */
   public String json() {
     return json;
+  }
+
+  /** An estimate of its memory. */
+  public long bytes() {
+    return bytes;
   }
 
   List<Statement> statements() {
@@ -174,23 +181,27 @@ public final class PolicyDocument {
 
   /**
    * Evaluates this policy on its own. An Allow for an account applies directly to the account's
-   * root only; for its users see {@link #delegates}. A Deny for an account applies to everyone in
-   * it.
+   * root only; its users need their own policies too. A Deny for an account applies to everyone in
+   * it. A policy that takes too many {@link Steps} denies.
    */
   public Decision evaluate(AccessRequest request) {
-    if (denies(request)) {
+    return IdentityPolicies.decide(List.of(this), request);
+  }
+
+  Decision evaluate(AccessRequest request, Steps steps) {
+    if (denies(request, steps)) {
       return Decision.DENY;
     }
-    return switch (grantee(request)) {
+    return switch (grantee(request, steps)) {
       case CALLER, ISSUER -> Decision.ALLOW;
       case ACCOUNT, NONE -> Decision.NO_MATCH;
     };
   }
 
   /** Whether a Deny applies to the request. */
-  boolean denies(AccessRequest request) {
+  boolean denies(AccessRequest request, Steps steps) {
     for (var statement : statements) {
-      if (!statement.allow() && statement.match(request) != Grantee.NONE) {
+      if (!statement.allow() && statement.match(request, steps) != Grantee.NONE) {
         return true;
       }
     }
@@ -198,23 +209,24 @@ public final class PolicyDocument {
   }
 
   /** The closest way in which an Allow that applies to the request names the caller. */
-  Grantee grantee(AccessRequest request) {
+  Grantee grantee(AccessRequest request, Steps steps) {
     var named = Grantee.NONE;
     for (int at = 0; at < statements.size() && named != Grantee.CALLER; at++) {
       if (statements.get(at).allow()) {
-        named = named.or(statements.get(at).match(request));
+        named = named.or(statements.get(at).match(request, steps));
       }
     }
     return named;
   }
 
-  /**
-   * Whether the policy allows the request to the principal's account and thereby delegates the
-   * decision to the identity policies of that account. Deny statements are not considered.
-   */
-  public boolean delegates(AccessRequest request) {
-    return statements.stream()
-        .anyMatch(statement -> statement.allow() && statement.match(request) == Grantee.ACCOUNT);
+  /** Whether any statement applies to the request, or the steps are too many to tell. */
+  public boolean appliesTo(AccessRequest request, Steps steps) {
+    try {
+      return statements.stream()
+          .anyMatch(statement -> statement.match(request, steps) != Grantee.NONE);
+    } catch (Steps.Exceeded tooCostly) {
+      return true;
+    }
   }
 
   @Override

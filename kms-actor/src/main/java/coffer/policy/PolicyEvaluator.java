@@ -2,6 +2,7 @@ package coffer.policy;
 
 import coffer.policy.ResourcePolicies.Kind;
 import coffer.policy.Verdict.Denied;
+import java.util.function.Supplier;
 
 /**
  * The decision on a request by all policies that apply to it; every service authorizes through it.
@@ -23,24 +24,50 @@ public final class PolicyEvaluator {
    * caller's account that has no policy.
    */
   public static Verdict evaluate(AccessRequest request) {
-    return byIdentity(request).and(byCeilings(request));
+    return evaluate(request, new Steps());
+  }
+
+  /** The same with steps that the caller counts. */
+  public static Verdict evaluate(AccessRequest request, Steps steps) {
+    return within(
+        request,
+        PolicyType.IDENTITY,
+        () -> byIdentity(request, steps).and(byCeilings(request, steps)));
   }
 
   /** Decides by the caller's own policies and those of the resource. */
   public static Verdict evaluate(AccessRequest request, ResourcePolicies resource) {
+    return evaluate(request, resource, new Steps());
+  }
+
+  /** The same with steps that the caller counts. */
+  public static Verdict evaluate(AccessRequest request, ResourcePolicies resource, Steps steps) {
+    return within(request, resource.type(), () -> byBoth(request, resource, steps));
+  }
+
+  /** Denies explicitly if the steps are too many, since a Deny may be among what was not read. */
+  static Verdict within(AccessRequest request, PolicyType type, Supplier<Verdict> evaluation) {
+    try {
+      return evaluation.get();
+    } catch (Steps.Exceeded tooCostly) {
+      return new Denied(request, type, true, true);
+    }
+  }
+
+  private static Verdict byBoth(AccessRequest request, ResourcePolicies resource, Steps steps) {
     var policy = resource.policy();
-    if (policy.isPresent() && policy.get().denies(request)) {
+    if (policy.isPresent() && policy.get().denies(request, steps)) {
       return new Denied(request, resource.type(), true);
     }
-    var ceilings = byCeilings(request);
-    var own = byIdentity(request).and(ceilings);
+    var ceilings = byCeilings(request, steps);
+    var own = byIdentity(request, steps).and(ceilings);
     if (own.decision() == Decision.DENY) {
       return own;
     }
     var caller = request.principal();
     var ofKey = caller.keyPolicy();
     if (ofKey.isPresent()
-        && IdentityPolicies.decide(ofKey.get().policies(), request) != Decision.ALLOW) {
+        && IdentityPolicies.combined(ofKey.get().policies(), request, steps) != Decision.ALLOW) {
       return new Denied(request, PolicyType.SESSION, false);
     }
     boolean within = caller.hasAccount() && caller.account().equals(resource.account());
@@ -50,7 +77,7 @@ public final class PolicyEvaluator {
     }
     var named =
         mayAllow(resource.kind(), caller) && policy.isPresent()
-            ? policy.get().grantee(request)
+            ? policy.get().grantee(request, steps)
             : Grantee.NONE;
     if (implied) {
       named = named.or(Grantee.ACCOUNT);
@@ -89,23 +116,23 @@ public final class PolicyEvaluator {
     }
   }
 
-  private static Verdict byIdentity(AccessRequest request) {
+  private static Verdict byIdentity(AccessRequest request, Steps steps) {
     var caller = request.principal();
     var decision =
         switch (caller.type()) {
           case ROOT -> Decision.ALLOW;
           case SERVICE, ANONYMOUS -> caller.hasAccount() ? Decision.ALLOW : Decision.NO_MATCH;
           case USER, ASSUMED_ROLE, FEDERATED_USER ->
-              IdentityPolicies.decide(caller.policies(), request);
+              IdentityPolicies.combined(caller.policies(), request, steps);
         };
     return verdict(decision, PolicyType.IDENTITY, request);
   }
 
   /** Decides by the permissions boundary and the session policies, each of which has to allow. */
-  static Verdict byCeilings(AccessRequest request) {
+  static Verdict byCeilings(AccessRequest request, Steps steps) {
     Verdict verdict = ALLOWED;
     for (var ceiling : request.principal().ceilings()) {
-      var decision = IdentityPolicies.decide(ceiling.policies(), request);
+      var decision = IdentityPolicies.combined(ceiling.policies(), request, steps);
       verdict = verdict.and(verdict(decision, ceiling.type(), request));
     }
     return verdict;

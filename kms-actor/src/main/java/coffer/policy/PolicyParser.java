@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Parser of the JSON policy language. */
@@ -31,6 +32,7 @@ final class PolicyParser {
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .build();
+  private static final Pattern ACTION = Pattern.compile("[A-Za-z0-9-]{1,64}:[A-Za-z0-9*?]{1,128}");
   private static final Set<String> VERSIONS = Set.of("2012-10-17", "2008-10-17");
   private static final Set<String> ELEMENTS =
       Set.of(
@@ -102,7 +104,7 @@ final class PolicyParser {
     boolean notResources = !trust && exactlyOne(node, "Resource", "NotResource");
     var actions = strings(node.get(notActions ? "NotAction" : "Action"), "Action");
     for (var action : actions) {
-      if (!action.equals("*") && !action.matches("[A-Za-z0-9-]{1,64}:[A-Za-z0-9*?]{1,128}")) {
+      if (!action.equals("*") && !ACTION.matcher(action).matches()) {
         throw new PolicySyntaxException("Action is invalid: " + abbreviated(action));
       }
     }

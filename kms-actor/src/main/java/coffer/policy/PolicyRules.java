@@ -1,11 +1,14 @@
 package coffer.policy;
 
 import coffer.policy.ServiceTable.Action;
-import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The semantic checks of new policies of buckets, keys and users. A policy that names an unknown
@@ -23,11 +26,16 @@ public final class PolicyRules {
           "(localhost|[a-z0-9-]+\\.[a-z0-9.-]+|[a-z0-9-]+(?=:[0-9]|/))(:[0-9]+)?(/.*)?:(sub|aud|amr)");
 
   private final List<ServiceTable<?>> services;
+  private final List<Known> actions;
   private final boolean ofIdentity;
   private final boolean eachAction;
 
   private PolicyRules(List<ServiceTable<?>> services, boolean ofIdentity, boolean eachAction) {
     this.services = List.copyOf(services);
+    this.actions =
+        services.stream()
+            .flatMap(table -> table.actions().entrySet().stream().map(one -> Known.of(table, one)))
+            .toList();
     this.ofIdentity = ofIdentity;
     this.eachAction = eachAction;
   }
@@ -98,23 +106,30 @@ public final class PolicyRules {
             });
   }
 
-  /** An action and the table of its service. */
-  private record Known(ServiceTable<?> service, Action action) {
-    boolean has(String key) {
-      return service
-          .key(key)
-          .filter(found -> found.isOf(action.name().toLowerCase(Locale.ROOT)))
-          .isPresent();
+  /**
+   * An action and the table of its service.
+   *
+   * @param name in lower case, without the service prefix
+   */
+  private record Known(ServiceTable<?> service, String name, String fullName, ResourceType about) {
+    static Known of(ServiceTable<?> service, Map.Entry<String, Action> action) {
+      var name = action.getKey();
+      return new Known(service, name, service.service() + ":" + name, action.getValue().about());
+    }
+
+    boolean has(@Nullable ConditionKey<?> key) {
+      return key != null && key.isOf(name);
     }
   }
 
   /**
    * The actions matched by one action pattern of a statement.
    *
+   * @param actions their places among all actions
    * @param elsewhere whether the pattern also, or only, matches actions of services that Coffer
    *     does not offer
    */
-  private record Element(String pattern, List<Known> actions, boolean elsewhere) {}
+  private record Element(String pattern, BitSet actions, boolean elsewhere) {}
 
   private Element element(String pattern) {
     if (pattern.equals("*")) {
@@ -124,7 +139,7 @@ public final class PolicyRules {
     var service = pattern.substring(0, colon).toLowerCase(Locale.ROOT);
     boolean exists = AwsServices.has(service) || Statement.ADMIN_PREFIX.equals(service + ":");
     if (ofIdentity && exists && !hasTableOf(service)) {
-      return new Element(pattern, List.of(), true);
+      return new Element(pattern, new BitSet(), true);
     }
     var found = known(one -> matches(pattern, one));
     if (found.isEmpty()) {
@@ -143,19 +158,13 @@ public final class PolicyRules {
   }
 
   private static boolean matches(String pattern, Known one) {
-    var name = one.service().service() + ":" + one.action().name();
-    return Wildcard.matchesIgnoringCase(pattern, name);
+    return Wildcard.matchesIgnoringCase(pattern, one.fullName());
   }
 
-  private List<Known> known(Predicate<Known> wanted) {
-    var found = new ArrayList<Known>();
-    for (var service : services) {
-      for (var action : service.actions().values()) {
-        var one = new Known(service, action);
-        if (wanted.test(one)) {
-          found.add(one);
-        }
-      }
+  private BitSet known(Predicate<Known> wanted) {
+    var found = new BitSet(actions.size());
+    for (int at = 0; at < actions.size(); at++) {
+      found.set(at, wanted.test(actions.get(at)));
     }
     return found;
   }
@@ -168,27 +177,30 @@ public final class PolicyRules {
     }
     var resources =
         statement.resources().stream().map(one -> one.equals("*") ? itself : one).toList();
+    var named = new HashMap<ResourceType, Boolean>();
     require(
         statement,
         elements,
-        one -> resources.stream().anyMatch(one.action().about()::mayBeNamedBy),
+        one ->
+            named.computeIfAbsent(
+                one.about(), type -> resources.stream().anyMatch(type::mayBeNamedBy)),
         "Action does not apply to any resource(s) in statement");
   }
 
   private void checkCondition(Statement statement, Condition condition, List<Element> elements) {
     var key = condition.key();
-    boolean known = false;
+    var byService = new HashMap<ServiceTable<?>, ConditionKey<?>>();
     for (var service : services) {
       if (service.isUnsupported(key)) {
         throw refused("Policy has a condition key that is not supported here", key);
       }
       var found = service.key(key);
       if (found.isPresent()) {
-        known = true;
+        byService.put(service, found.get());
         checkType(condition, found.get().type());
       }
     }
-    if (!known) {
+    if (byService.isEmpty()) {
       int colon = key.indexOf(':');
       boolean elsewhere =
           elements.stream().anyMatch(Element::elsewhere)
@@ -203,7 +215,7 @@ public final class PolicyRules {
     require(
         statement,
         elements,
-        one -> one.has(key),
+        one -> one.has(byService.get(one.service())),
         "Conditions do not apply to combination of actions and resources in statement");
   }
 
@@ -232,10 +244,12 @@ public final class PolicyRules {
   private void require(
       Statement statement, List<Element> elements, Predicate<Known> possible, String message) {
     boolean each = eachAction || !statement.allow();
+    // Each action is tested once, however many patterns match it.
+    var fitting = known(possible);
     boolean one = false;
     String impossible = "";
     for (var element : elements) {
-      if (element.elsewhere() || element.actions().stream().anyMatch(possible)) {
+      if (element.elsewhere() || element.actions().intersects(fitting)) {
         one = true;
       } else {
         impossible = element.pattern();

@@ -17,6 +17,11 @@ import org.jspecify.annotations.Nullable;
  *     policy variables</a>
  */
 final class PolicyVariables {
+  /** Twice the longest policy. */
+  static final int RESOLVED_CHARS_MAX = 65_536;
+
+  private static final int NESTED_CHARS_MAX = 512;
+  private static final long VARIABLE_STEPS = 10;
   private static final String START = "${";
   private static final List<String> TAGS =
       List.of(
@@ -53,9 +58,14 @@ final class PolicyVariables {
    * @throws PolicySyntaxException naming a variable that is not supported
    */
   static void check(String text) {
+    int end = -1;
     for (int at = text.indexOf(START); at >= 0; at = text.indexOf(START, at + 1)) {
-      int end = text.indexOf('}', at);
-      var name = end < 0 ? "" : name(text, at, end);
+      boolean nested = at < end;
+      if (!nested) {
+        end = text.indexOf('}', at);
+      }
+      // One within another is only text. To read each to its end would take quadratic time.
+      var name = end < 0 ? "" : name(text, at, nested ? Math.min(end, at + NESTED_CHARS_MAX) : end);
       if (!SUPPORTED.contains(name)
           && !CHARACTERS.contains(name)
           && !isTag(name)
@@ -73,15 +83,20 @@ final class PolicyVariables {
   /** The condition keys that the variables of a checked text stand for. */
   static List<String> names(String text) {
     var names = new ArrayList<String>();
-    for (int at = text.indexOf(START); at >= 0; at = text.indexOf(START, at + 1)) {
+    for (int at = text.indexOf(START); at >= 0; at = next(text, at)) {
       names.add(name(text, at, text.indexOf('}', at)));
     }
     return names;
   }
 
+  /** The start of the variable after the one that starts here; -1 if there is none. */
+  private static int next(String text, int start) {
+    return text.indexOf(START, text.indexOf('}', start));
+  }
+
   private static String name(String text, int start, int end) {
-    int comma = text.indexOf(',', start);
-    int last = comma >= 0 && comma < end ? comma : end;
+    int comma = text.indexOf(',', start, end);
+    int last = comma >= 0 ? comma : end;
     return text.substring(start + START.length(), last).strip().toLowerCase(Locale.ROOT);
   }
 
@@ -92,9 +107,10 @@ final class PolicyVariables {
   }
 
   /** Whether a variable of a checked text is {@link ConditionValues#EVALUATED_LATER}. */
-  static boolean arePending(String text, ConditionValues request) {
-    for (int at = text.indexOf(START); at >= 0; at = text.indexOf(START, at + 1)) {
-      if (request.of(name(text, at, text.indexOf('}', at))) == ConditionValues.EVALUATED_LATER) {
+  static boolean arePending(String text, ConditionValues request, Steps steps) {
+    for (int at = text.indexOf(START); at >= 0; at = next(text, at)) {
+      if (steps.lookUp(request, name(text, at, text.indexOf('}', at)))
+          == ConditionValues.EVALUATED_LATER) {
         return true;
       }
     }
@@ -105,20 +121,28 @@ final class PolicyVariables {
    * Replaces the variables of a checked text; null unless the request has one value for each.
    *
    * @param pattern whether the result is for {@link Wildcard}
+   * @throws Steps.Exceeded also if the result would be too long
    */
-  static @Nullable String resolve(String text, ConditionValues request, boolean pattern) {
+  static @Nullable String resolve(
+      String text, ConditionValues request, boolean pattern, Steps steps) {
+    steps.take(2L * text.length());
     var resolved = new StringBuilder(text.length());
     int from = 0;
     for (int at = text.indexOf(START); at >= 0; at = text.indexOf(START, from)) {
       int end = text.indexOf('}', at);
       var name = name(text, at, end);
-      var values = CHARACTERS.contains(name) ? List.of(name) : request.of(name);
+      var values = CHARACTERS.contains(name) ? List.of(name) : steps.lookUp(request, name);
       if (values.isEmpty()) {
         values = fallback(text, at, end);
       }
       if (values.size() != 1 || values == ConditionValues.EVALUATED_LATER) {
         return null;
       }
+      if ((long) resolved.length() + values.getFirst().length() + text.length() - from
+          > RESOLVED_CHARS_MAX) {
+        throw new Steps.Exceeded();
+      }
+      steps.take(VARIABLE_STEPS + values.getFirst().length());
       resolved
           .append(text, from, at)
           .append(pattern ? Wildcard.literal(values.getFirst()) : values.getFirst());

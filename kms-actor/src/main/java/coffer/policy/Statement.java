@@ -26,6 +26,8 @@ record Statement(
 
   static final String ADMIN_PREFIX = "coffer:";
 
+  private static final int STATEMENT_STEPS = 10;
+
   Statement {
     actions = List.copyOf(actions);
     resources = List.copyOf(resources);
@@ -33,10 +35,11 @@ record Statement(
   }
 
   /** Whether the statement applies to the request, and how it matches the principal. */
-  Grantee match(AccessRequest request) {
+  Grantee match(AccessRequest request, Steps steps) {
+    steps.take(STATEMENT_STEPS);
     // The principal is the cheapest check and rules out most statements.
     var who = principal.isPresent() ? principal.get().match(request.principal()) : Grantee.CALLER;
-    return who != Grantee.NONE && appliesTo(request) ? who : Grantee.NONE;
+    return who != Grantee.NONE && appliesTo(request, steps) ? who : Grantee.NONE;
   }
 
   /**
@@ -62,13 +65,15 @@ record Statement(
         texts.flatMap(text -> PolicyVariables.names(text).stream()));
   }
 
-  private boolean appliesTo(AccessRequest request) {
-    return namesAction(request.action()) && namesResource(request) && holds(request);
+  private boolean appliesTo(AccessRequest request, Steps steps) {
+    return namesAction(request.action(), steps)
+        && namesResource(request, steps)
+        && holds(request, steps);
   }
 
-  boolean namesAction(String action) {
+  boolean namesAction(String action, Steps steps) {
     for (var pattern : actions) {
-      if (Wildcard.matchesIgnoringCase(pattern, action)
+      if (Wildcard.matches(pattern, action, true, steps)
           && (!needsName(action) || OwnActions.has(pattern))) {
         return !notActions;
       }
@@ -80,12 +85,12 @@ record Statement(
     return allow && OwnActions.has(action);
   }
 
-  private boolean namesResource(AccessRequest request) {
+  private boolean namesResource(AccessRequest request, Steps steps) {
     for (var written : resources) {
       var pattern = written;
       if (PolicyVariables.areIn(written)) {
-        pattern = PolicyVariables.resolve(written, request.conditions(), true);
-        if (pattern == null && PolicyVariables.arePending(written, request.conditions())) {
+        pattern = PolicyVariables.resolve(written, request.conditions(), true, steps);
+        if (pattern == null && PolicyVariables.arePending(written, request.conditions(), steps)) {
           return allow;
         }
         // What is unknown cannot be excluded, so the Allow would cover everything.
@@ -93,16 +98,16 @@ record Statement(
           return false;
         }
       }
-      if (pattern != null && Wildcard.matches(pattern, request.resource())) {
+      if (pattern != null && Wildcard.matches(pattern, request.resource(), false, steps)) {
         return !notResources;
       }
     }
     return notResources;
   }
 
-  private boolean holds(AccessRequest request) {
+  private boolean holds(AccessRequest request, Steps steps) {
     for (var condition : conditions) {
-      if (!condition.holds(request.conditions(), allow)) {
+      if (!condition.holds(request.conditions(), allow, steps)) {
         return false;
       }
     }

@@ -20,6 +20,10 @@ final class ValueOrder {
 
   private static final int EPOCH_DIGITS_MAX = 11;
   private static final int DAY_CHARACTERS = 10;
+  private static final int NUMBER_STEPS = 200;
+
+  /** The parser refuses a wrong date with an exception. */
+  private static final int DATE_STEPS = 4000;
 
   private ValueOrder() {}
 
@@ -30,13 +34,20 @@ final class ValueOrder {
   static Optional<Comparison> ofNumber(String value, IntPredicate sign) {
     return number(value)
         .map(
-            limit -> given -> number(given).filter(n -> sign.test(n.compareTo(limit))).isPresent());
+            limit ->
+                Comparison.parsing(
+                    NUMBER_STEPS,
+                    given -> number(given).filter(n -> sign.test(n.compareTo(limit))).isPresent()));
   }
 
   /** The same for dates in ISO 8601 or in seconds since 1970. */
   static Optional<Comparison> ofDate(String value, IntPredicate sign) {
     return date(value)
-        .map(limit -> given -> date(given).filter(d -> sign.test(d.compareTo(limit))).isPresent());
+        .map(
+            limit ->
+                Comparison.parsing(
+                    DATE_STEPS,
+                    given -> date(given).filter(d -> sign.test(d.compareTo(limit))).isPresent()));
   }
 
   private static Optional<BigDecimal> number(String text) {

@@ -11,11 +11,20 @@ public sealed interface Verdict {
    * The request is refused.
    *
    * @param policy the kind of policy that denies it, or that would have had to allow it
-   * @param explicit whether a Deny statement applies
+   * @param explicit whether a Deny statement applies, or may apply
+   * @param tooCostly whether the policies took too many {@link Steps}
    */
-  record Denied(AccessRequest request, PolicyType policy, boolean explicit) implements Verdict {
+  record Denied(AccessRequest request, PolicyType policy, boolean explicit, boolean tooCostly)
+      implements Verdict {
+    public Denied(AccessRequest request, PolicyType policy, boolean explicit) {
+      this(request, policy, explicit, false);
+    }
+
     /** For example {@code with an explicit deny in a permissions boundary}. */
     public String reason() {
+      if (tooCostly) {
+        return "because its policies take too much work to evaluate for this request";
+      }
       return explicit ? policy.explicitDeny() : policy.implicitDeny(request.action());
     }
 

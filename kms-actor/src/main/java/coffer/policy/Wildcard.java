@@ -2,13 +2,15 @@ package coffer.policy;
 
 /**
  * Matcher of patterns in which {@code *} stands for any sequence of characters and {@code ?} for
- * exactly one. The worst case takes time proportional to the product of the lengths of pattern and
- * text, without recursion, so that a hostile pattern cannot stall the server.
+ * exactly one. The pieces between stars are searched from left to right, which takes linear time.
+ * Only a piece with {@code ?} between two stars can take the product of its length and the text's.
  */
 public final class Wildcard {
   // Unicode reserves these two code points for a program's own use.
   private static final char LITERAL_STAR = (char) 0xFDD0;
   private static final char LITERAL_QUESTION_MARK = (char) 0xFDD1;
+
+  private static final int PIECE_STEPS = 8;
 
   private Wildcard() {}
 
@@ -17,53 +19,113 @@ public final class Wildcard {
     return text.replace('*', LITERAL_STAR).replace('?', LITERAL_QUESTION_MARK);
   }
 
+  /** Matches a short text that no client chooses freely, such as the ARN of a bucket. */
   public static boolean matches(String pattern, String text) {
-    return matches(pattern, text, false);
+    return matches(pattern, text, false, Steps.unlimited());
   }
 
-  /** Matches without regard to the case of ASCII letters. */
+  /** The same without regard to the case of ASCII letters. */
   public static boolean matchesIgnoringCase(String pattern, String text) {
-    return matches(pattern, text, true);
+    return matches(pattern, text, true, Steps.unlimited());
   }
 
-  private static boolean matches(String pattern, String text, boolean anyCase) {
-    int p = 0;
-    int t = 0;
-    int starAt = -1;
-    int resumeAt = 0;
-    while (t < text.length()) {
-      if (p < pattern.length() && pattern.charAt(p) == '*') {
-        starAt = p++;
-        resumeAt = t;
-      } else if (p < pattern.length()
-          && (pattern.charAt(p) == '?' || same(pattern.charAt(p), text.charAt(t), anyCase))) {
-        p++;
-        t++;
-      } else if (starAt >= 0) {
-        // Backtracking to the last star is enough: earlier ones have already matched as little as
-        // possible.
-        p = starAt + 1;
-        t = ++resumeAt;
-      } else {
-        return false;
+  static boolean matches(String pattern, String text, boolean anyCase, Steps steps) {
+    int head = common(pattern, 0, text, 0, anyCase);
+    steps.take(1L + head);
+    if (head == pattern.length() || pattern.charAt(head) != '*') {
+      return head == pattern.length() && head == text.length();
+    }
+    steps.take(pattern.length() - head);
+    int lastStar = pattern.lastIndexOf('*');
+    int tail = pattern.length() - lastStar - 1;
+    int end = text.length() - tail;
+    if (end < head || common(pattern, lastStar + 1, text, end, anyCase) < tail) {
+      return false;
+    }
+    // The first place of each piece leaves the most room for the later ones.
+    int from = head;
+    for (int star = head; star < lastStar && from >= 0; ) {
+      int next = pattern.indexOf('*', star + 1);
+      var piece = pattern.substring(star + 1, next);
+      steps.take(PIECE_STEPS);
+      from =
+          piece.isEmpty() || piece.indexOf('?') >= 0
+              ? endByTrying(piece, text, from, end, anyCase, steps)
+              : endByBorders(piece, text, from, end, anyCase, steps);
+      star = next;
+    }
+    return from >= 0;
+  }
+
+  /** How many characters match from two places on, up to a star. */
+  private static int common(String pattern, int start, String text, int from, boolean anyCase) {
+    int max = Math.min(pattern.length() - start, text.length() - from);
+    for (int at = 0; at < max; at++) {
+      char wanted = pattern.charAt(start + at);
+      char given = text.charAt(from + at);
+      if (wanted == '*'
+          || (wanted != given
+              && wanted != '?'
+              && plain(wanted, anyCase) != plain(given, anyCase))) {
+        return at;
       }
     }
-    while (p < pattern.length() && pattern.charAt(p) == '*') {
-      p++;
+    return max;
+  }
+
+  /** The end of the first match of a piece between two places of the text; -1 if there is none. */
+  private static int endByTrying(
+      String piece, String text, int from, int end, boolean anyCase, Steps steps) {
+    for (int at = from; at + piece.length() <= end; at++) {
+      int same = common(piece, 0, text, at, anyCase);
+      steps.take(1L + same);
+      if (same == piece.length()) {
+        return at + same;
+      }
     }
-    return p == pattern.length();
+    return -1;
   }
 
-  private static boolean same(char one, char other, boolean anyCase) {
-    return switch (one) {
-      case LITERAL_STAR -> other == '*' || other == one;
-      case LITERAL_QUESTION_MARK -> other == '?' || other == one;
-      default -> one == other || anyCase && lower(one) == lower(other);
+  /**
+   * The same in linear time for a piece without {@code ?} (Knuth, Morris and Pratt, "Fast Pattern
+   * Matching in Strings", 1977).
+   */
+  private static int endByBorders(
+      String piece, String text, int from, int end, boolean anyCase, Steps steps) {
+    // borders[n]: the longest proper beginning of the first n + 1 characters that also ends them.
+    var borders = new int[piece.length()];
+    for (int at = 1; at < piece.length(); at++) {
+      borders[at] = extended(piece, borders, borders[at - 1], piece.charAt(at), anyCase);
+    }
+    int same = 0;
+    int at = from;
+    while (at < end && same < piece.length()) {
+      same = extended(piece, borders, same, text.charAt(at++), anyCase);
+    }
+    steps.take(2L * (piece.length() + at - from));
+    return same == piece.length() ? at : -1;
+  }
+
+  /** How much of the piece matches after one more character. */
+  private static int extended(String piece, int[] borders, int same, char next, boolean anyCase) {
+    char given = plain(next, anyCase);
+    int length = same;
+    while (plain(piece.charAt(length), anyCase) != given) {
+      if (length == 0) {
+        return 0;
+      }
+      length = borders[length - 1];
+    }
+    return length + 1;
+  }
+
+  /** The one character that stands for all that count as the same. */
+  private static char plain(char c, boolean anyCase) {
+    return switch (c) {
+      case LITERAL_STAR -> '*';
+      case LITERAL_QUESTION_MARK -> '?';
+      default -> anyCase && c >= 'A' && c <= 'Z' ? (char) (c + ('a' - 'A')) : c;
     };
-  }
-
-  private static char lower(char c) {
-    return c >= 'A' && c <= 'Z' ? (char) (c + ('a' - 'A')) : c;
   }
 
   /** Whether some text matches both patterns. */

@@ -217,10 +217,10 @@ final class PolicyDocumentTest {
             {"Statement":{"Effect":"Allow","Principal":{"AWS":"arn:aws:iam::000000000000:root"},
              "Action":"kms:*","Resource":"*"}}\
             """);
-    assertTrue(policy.delegates(request(Map.of())));
+    assertEquals(Grantee.ACCOUNT, policy.grantee(request(Map.of()), new Steps()));
     var root = new AccessRequest(Principal.root("000000000000"), "kms:Decrypt", KEY, Map.of());
     assertEquals(Decision.ALLOW, policy.evaluate(root));
-    assertFalse(policy.delegates(root));
+    assertEquals(Grantee.CALLER, policy.grantee(root, new Steps()));
     var stranger = new AccessRequest(Principal.root("111111111111"), "kms:Decrypt", KEY, Map.of());
     assertEquals(Decision.NO_MATCH, policy.evaluate(stranger));
   }

@@ -1,8 +1,10 @@
 package coffer.http.wire;
 
 import coffer.policy.Principal;
+import coffer.policy.Steps;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +38,19 @@ public final class RequestFacts {
   private volatile @Nullable String error;
   private volatile @Nullable String formSignature;
   private volatile List<DeletedKey> deleted = List.of();
+  private final AtomicLong policySteps = new AtomicLong();
+
+  /** Adds the work of one evaluation of policies. */
+  public void evaluated(Steps steps) {
+    if (this != IGNORED) {
+      policySteps.addAndGet(steps.taken());
+    }
+  }
+
+  /** The work of all evaluations so far. */
+  public long policySteps() {
+    return policySteps.get();
+  }
 
   /**
    * @param name the name in the S3 API, or the service

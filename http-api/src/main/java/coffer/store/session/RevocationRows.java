@@ -47,7 +47,7 @@ public final class RevocationRows {
   private final PrincipalBinding binding;
   private final Clock clock;
   private final Supplier<Optional<Instant>> trusted;
-  private final DecodedRows<Revocation> decoded = new DecodedRows<>(CODEC, 100 * OF_ACCOUNT_MAX);
+  private final DecodedRows<Revocation> decoded = new DecodedRows<>(CODEC);
   private volatile Known known = new Known(-1, Revocations.NONE);
 
   /** See {@link Revocations}. */

@@ -7,6 +7,7 @@ import coffer.kms.ring.KeyRing;
 import coffer.kms.ring.KeyRing.Row;
 import coffer.kms.ring.KeyRing.Write;
 import coffer.kms.ring.RowCodec;
+import coffer.kms.ring.RowIndex;
 import coffer.policy.BoundArn;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -96,24 +97,23 @@ public final class ArnHistory {
     return ring.read(RENAMED + id).map(row -> RENAMED_CODEC.decode(row.value()));
   }
 
-  /** The ID of the user that was renamed to the ARN. Reads the rows of all renamed users. */
+  /** The ID of the user that was renamed to the ARN. */
   Optional<String> renamedTo(String arn) {
-    return ring.scan(RENAMED).stream()
-        .filter(row -> RENAMED_CODEC.decode(row.value()).arn().equals(arn))
+    return ring.contents()
+        .indexed(RowIndex.RENAMED.of(arn))
+        .after("")
         .map(row -> row.id().substring(RENAMED.length()))
         .findFirst();
   }
 
-  /** An ARN that each of the identities has given up, by ID. Reads the whole history. */
+  /** An ARN that each of the identities has given up, by ID. */
   Map<String, BoundArn> givenUpBy(Set<String> ids) {
     var found = new HashMap<String, BoundArn>();
-    for (var row : ring.scan(HOLDERS + "arn:aws:iam:")) {
-      var holders = HOLDERS_CODEC.decode(row.value());
-      for (var id : holders.lastIds()) {
-        if (ids.contains(id)) {
-          var arn = row.id().substring(HOLDERS.length());
-          found.put(id, new BoundArn(arn, holders.generationOf(id).orElseThrow()));
-        }
+    for (var id : ids) {
+      var rows = ring.contents().indexed(RowIndex.GIVEN_UP.of(id));
+      for (var row : rows.startingWith(HOLDERS + "arn:aws:iam:").all()) {
+        var generation = HOLDERS_CODEC.decode(row.value()).generationOf(id).orElseThrow();
+        found.put(id, new BoundArn(row.id().substring(HOLDERS.length()), generation));
       }
     }
     return found;

@@ -4,6 +4,7 @@ import coffer.iam.record.Account;
 import coffer.iam.record.Account.State;
 import coffer.iam.record.AccountUse;
 import coffer.kms.ring.KeyRing;
+import coffer.kms.ring.KeyRing.Row;
 import coffer.kms.ring.KeyRing.Write;
 import coffer.kms.ring.RowCodec;
 import coffer.kms.ring.Stored;
@@ -38,7 +39,7 @@ public final class AccountDirectory {
   record Named(String id) {}
 
   /** The accounts as of a revision of the key ring. */
-  private record Seen(long revision, List<Account> stored, KnownAccounts known) {}
+  private record Seen(long revision, List<Row> rows, List<Account> stored, KnownAccounts known) {}
 
   /**
    * @param operator the account that may manage all others
@@ -50,7 +51,7 @@ public final class AccountDirectory {
     this.operator = operator;
     this.configured = Set.copyOf(configured);
     this.host = host;
-    this.seen = new Seen(-1, List.of(), KnownAccounts.of(configured, List.of()));
+    this.seen = new Seen(-1, List.of(), List.of(), KnownAccounts.of(configured, List.of()));
   }
 
   public String operator() {
@@ -72,9 +73,13 @@ public final class AccountDirectory {
     if (last.revision() == revision) {
       return last.known();
     }
-    var stored = table.scan(ACCOUNTS).stream().map(Stored::value).toList();
+    var rows = ring.scan(ACCOUNTS);
+    var stored =
+        rows.equals(last.rows())
+            ? last.stored()
+            : table.of(rows.stream()).map(Stored::value).toList();
     var known = stored.equals(last.stored()) ? last.known() : KnownAccounts.of(configured, stored);
-    seen = new Seen(revision, stored, known);
+    seen = new Seen(revision, rows, stored, known);
     return known;
   }
 

@@ -11,17 +11,22 @@ import coffer.iam.record.IdentityProvider;
 import coffer.iam.record.KeyUse;
 import coffer.iam.record.ManagedPolicy;
 import coffer.kms.ring.KeyRing;
+import coffer.kms.ring.KeyRing.Row;
 import coffer.kms.ring.KeyRing.Write;
 import coffer.kms.ring.RowCodec;
+import coffer.kms.ring.RowIndex;
+import coffer.kms.ring.RowRange;
 import coffer.kms.ring.Stored;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The directory of IAM: the records in the key ring, and the users of the configuration file. Reads
@@ -45,7 +50,7 @@ public final class IamDirectory {
 
   private final KeyRing ring;
   private final AccountDirectory accounts;
-  private final Map<String, Stored<Identity>> configured = new HashMap<>();
+  private final NavigableMap<String, Stored<Identity>> configured = new TreeMap<>();
   private final IamTable<Identity> identities;
   private final IamTable<ManagedPolicy> policies;
   private final IamTable<IdentityProvider> providers;
@@ -130,20 +135,77 @@ public final class IamDirectory {
             .filter(found -> found.value().arn().equals(arn));
   }
 
-  /** All identities of a kind, sorted by name regardless of case. */
-  public List<Identity> identities(Kind kind, String account) {
-    var stored = identities.scan(Identity.row(kind, account, ""));
-    var all = new ArrayList<Identity>(stored.size());
-    stored.forEach(row -> all.add(row.value()));
-    if (kind == Kind.USER && !configured.isEmpty()) {
-      all.removeIf(user -> configured.containsKey(Identity.row(kind, account, user.name())));
-      configured.values().stream()
-          .map(Stored::value)
-          .filter(user -> user.account().equals(account))
-          .forEach(all::add);
-      all.sort(Comparator.comparing(user -> user.name().toLowerCase(Locale.ROOT)));
+  /**
+   * The identities of a kind, sorted by name regardless of case, each read when it is needed.
+   *
+   * @param after a name in lower case; empty for all
+   */
+  public Stream<Identity> identities(Kind kind, String account, String after) {
+    var prefix = Identity.row(kind, account, "");
+    var rows = ring.contents().rows(prefix);
+    if (configuredIn(prefix).isEmpty()) {
+      return visible(rows.after(after));
     }
-    return all;
+    // Each step looks for the next name in both sources.
+    return Stream.iterate(
+            next(rows, prefix, after),
+            Optional::isPresent,
+            last -> next(rows, prefix, last.orElseThrow()))
+        .map(name -> identity(kind, account, name.orElseThrow()))
+        .filter(Optional::isPresent)
+        .map(found -> found.orElseThrow().value());
+  }
+
+  private Optional<String> next(RowRange rows, String prefix, String after) {
+    var fixed = Stream.ofNullable(configuredIn(prefix).higherKey(prefix + after));
+    return Stream.concat(fixed, rows.after(after).limit(1).map(Row::id))
+        .min(Comparator.naturalOrder())
+        .map(id -> id.substring(prefix.length()));
+  }
+
+  private NavigableMap<String, Stored<Identity>> configuredIn(String prefix) {
+    return configured.subMap(prefix, true, prefix + Character.MAX_VALUE, false);
+  }
+
+  /** Leaves out the users that the configuration file hides. */
+  private Stream<Identity> visible(Stream<Row> rows) {
+    return identities.of(rows.filter(row -> !configured.containsKey(row.id()))).map(Stored::value);
+  }
+
+  public int count(Kind kind, String account) {
+    var prefix = Identity.row(kind, account, "");
+    var contents = ring.contents();
+    var fixed = configuredIn(prefix).keySet().stream().filter(id -> contents.read(id).isEmpty());
+    return contents.rows(prefix).count() + (int) fixed.count();
+  }
+
+  /** The users in a group, as {@link #identities}. */
+  public Stream<Identity> members(Identity group, String after) {
+    var term = RowIndex.MEMBERS.of(group.account(), group.name().toLowerCase(Locale.ROOT));
+    return indexed(term, Kind.USER, group.account(), after);
+  }
+
+  /**
+   * The identities that have a managed policy attached or as their boundary, as {@link
+   * #identities}.
+   */
+  public Stream<Identity> using(String policyArn, Kind kind, String account, String after) {
+    return indexed(RowIndex.USING.of(account, policyArn), kind, account, after);
+  }
+
+  private Stream<Identity> indexed(String term, Kind kind, String account, String after) {
+    var rows = ring.contents().indexed(term).startingWith(Identity.row(kind, account, ""));
+    return visible(rows.after(Identity.row(kind, account, after)));
+  }
+
+  /** How many identities of an account have a managed policy attached. */
+  public int attachments(String account, String policyArn) {
+    return ring.contents().indexed(RowIndex.ATTACHED.of(account, policyArn)).count();
+  }
+
+  /** How many have it as their permissions boundary. */
+  public int boundaries(String account, String policyArn) {
+    return ring.contents().indexed(RowIndex.BOUNDED.of(account, policyArn)).count();
   }
 
   /** Finds a managed policy by its ARN, including those of AWS that Coffer has. */
@@ -163,9 +225,25 @@ public final class IamDirectory {
     return policies.find(policyRow(account, name));
   }
 
-  /** The managed policies that the account has created, sorted by name regardless of case. */
-  public List<ManagedPolicy> policies(String account) {
-    return policies.scan("iam/" + account + "/policy/").stream().map(Stored::value).toList();
+  /** The managed policies that the account has created, as {@link #identities}. */
+  public Stream<ManagedPolicy> policies(String account, String after) {
+    return policies
+        .of(ring.contents().rows(policyRow(account, "")).after(after))
+        .map(Stored::value);
+  }
+
+  /** The same, sorted by ARN regardless of case. */
+  public Stream<ManagedPolicy> policiesByArn(String account, String after) {
+    var rows = ring.contents().indexed(RowIndex.POLICIES.of(account));
+    return policies.of(rows.after(after)).map(Stored::value);
+  }
+
+  public int policyCount(String account) {
+    return ring.contents().rows(policyRow(account, "")).count();
+  }
+
+  public int providerCount(String account) {
+    return ring.contents().rows(providerRow(account, "")).count();
   }
 
   /**
@@ -183,11 +261,9 @@ public final class IamDirectory {
     return keys.find("iam-key/" + id);
   }
 
-  /** The access keys of an account. Reads those of all accounts. */
-  public List<Stored<AccessKey>> accessKeys(String account) {
-    return keys.scan("iam-key/").stream()
-        .filter(key -> key.value().account().equals(account))
-        .toList();
+  /** The access keys of an account, each read when it is needed. */
+  public Stream<Stored<AccessKey>> accessKeys(String account) {
+    return keys.of(ring.contents().indexed(RowIndex.ACCESS_KEYS.of(account)).after(""));
   }
 
   public AccountDirectory accounts() {

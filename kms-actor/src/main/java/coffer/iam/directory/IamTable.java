@@ -4,12 +4,14 @@ import coffer.iam.IamException;
 import coffer.iam.IamException.Code;
 import coffer.kms.ring.DecodedRows;
 import coffer.kms.ring.KeyRing;
+import coffer.kms.ring.KeyRing.Row;
 import coffer.kms.ring.KeyRing.Write;
 import coffer.kms.ring.RowCodec;
 import coffer.kms.ring.Stored;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The rows of one kind of record in the key ring, with the writes that change them.
@@ -17,8 +19,6 @@ import java.util.function.Function;
  * @param <T> the record
  */
 public final class IamTable<T> {
-  private static final int DECODED_MAX = 100_000;
-
   /** The version of records that are not in the key ring and cannot be changed. */
   static final long FIXED = -1;
 
@@ -30,7 +30,7 @@ public final class IamTable<T> {
   IamTable(KeyRing ring, Class<T> type, Function<T, String> rowId) {
     this.ring = ring;
     this.codec = new RowCodec<>(type);
-    this.decoded = new DecodedRows<>(codec, DECODED_MAX);
+    this.decoded = new DecodedRows<>(codec);
     this.rowId = rowId;
   }
 
@@ -39,7 +39,12 @@ public final class IamTable<T> {
   }
 
   List<Stored<T>> scan(String prefix) {
-    return ring.scan(prefix).stream().map(decoded::of).toList();
+    return decoded.ofAll(ring.scan(prefix));
+  }
+
+  /** The records of some rows, each decoded when it is needed. */
+  Stream<Stored<T>> of(Stream<Row> rows) {
+    return rows.map(decoded::of);
   }
 
   /** The write that creates a row, which must not exist yet. */

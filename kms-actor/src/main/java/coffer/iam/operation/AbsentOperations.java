@@ -62,7 +62,18 @@ final class AbsentOperations {
   }
 
   private void list(String name, String list, OwnerOf owner) {
-    add(name, owner, call -> Outcome.answer(Pages.of(List.of(list), call.parameters(), List.of())));
+    add(
+        name,
+        owner,
+        call ->
+            Outcome.answer(
+                Pages.add(
+                    new Fields(),
+                    list,
+                    call.parameters(),
+                    List.<String>of(),
+                    item -> item,
+                    item -> item)));
   }
 
   private void entity(String name, String what, OwnerOf owner) {

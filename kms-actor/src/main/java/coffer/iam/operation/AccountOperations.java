@@ -13,6 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The operations about an account as a whole. */
 final class AccountOperations {
@@ -41,14 +44,14 @@ final class AccountOperations {
   private Outcome summary(IamCall call) {
     var summary = new TreeMap<String, Integer>();
     for (var kind : Kind.values()) {
-      summary.put(kind.word() + "s", of.directory().identities(kind, call.account()).size());
+      summary.put(kind.word() + "s", of.directory().count(kind, call.account()));
       summary.put(kind.word() + "sQuota", IdentityOperations.IDENTITIES_MAX);
       summary.put("AttachedPoliciesPer" + kind.word() + "Quota", GrantOperations.ATTACHED_MAX);
       summary.put(kind.word() + "PolicySizeQuota", GrantOperations.inlineCharsMax(kind));
     }
-    summary.put("Policies", of.directory().policies(call.account()).size());
+    summary.put("Policies", of.directory().policyCount(call.account()));
     summary.put("PoliciesQuota", ManagedPolicyOperations.POLICIES_MAX);
-    summary.put("Providers", of.directory().providers(call.account()).size());
+    summary.put("Providers", of.directory().providerCount(call.account()));
     summary.put("AccessKeysPerUserQuota", AccessKeyOperations.KEYS_MAX);
     summary.put("GroupsPerUserQuota", IdentityOperations.GROUPS_MAX);
     summary.put("PolicySizeQuota", ManagedPolicyOperations.CHARS_MAX);
@@ -102,35 +105,34 @@ final class AccountOperations {
 
   private Outcome details(IamCall call) {
     var filter = call.parameters().listOf("Filter", Descriptions.ENTITY_TYPES);
-    var details = new ArrayList<Pages.Entry>();
-    var attachments = Attachments.of(of.directory(), call.account());
+    Predicate<String> asked = type -> filter.isEmpty() || filter.contains(type);
+    var parts = new ArrayList<Pages.Part<?>>();
     for (var kind : Kind.values()) {
-      if (filter.isEmpty() || filter.contains(kind.word())) {
-        for (var identity : of.directory().identities(kind, call.account())) {
-          var key = kind.ordinal() + "/" + identity.name();
-          details.add(new Pages.Entry(kind.word() + "DetailList", key, () -> detail(identity)));
-        }
-      }
+      parts.add(
+          Pages.Part.of(
+                  kind.word() + "DetailList",
+                  after -> of.directory().identities(kind, call.account(), after),
+                  Identity::name,
+                  this::detail)
+              .at(kind.ordinal() + "/")
+              .emptyUnless(asked.test(kind.word())));
     }
-    if (filter.isEmpty() || filter.contains("LocalManagedPolicy")) {
-      addPolicies(details, "8/", of.directory().policies(call.account()), attachments);
-    }
-    if (filter.isEmpty() || filter.contains("AWSManagedPolicy")) {
-      addPolicies(details, "9/", AwsManagedPolicies.all(), attachments);
-    }
-    var lists = List.of("UserDetailList", "GroupDetailList", "RoleDetailList", "Policies");
-    return Outcome.answer(Pages.of(lists, call.parameters(), details));
+    var attachments = new Attachments(of.directory(), call.account());
+    parts.add(
+        policies(after -> of.directory().policies(call.account(), after), attachments)
+            .at("8/")
+            .emptyUnless(asked.test("LocalManagedPolicy")));
+    parts.add(
+        policies(Pages.after(AwsManagedPolicies.all(), ManagedPolicy::name), attachments)
+            .at("9/")
+            .emptyUnless(asked.test("AWSManagedPolicy")));
+    return Outcome.answer(Pages.add(new Fields(), call.parameters(), parts));
   }
 
-  private static void addPolicies(
-      List<Pages.Entry> details,
-      String prefix,
-      List<ManagedPolicy> policies,
-      Attachments attachments) {
-    for (var policy : policies) {
-      var key = prefix + policy.name();
-      details.add(new Pages.Entry("Policies", key, () -> detail(policy, attachments)));
-    }
+  private static Pages.Part<ManagedPolicy> policies(
+      Function<String, Stream<ManagedPolicy>> after, Attachments attachments) {
+    return Pages.Part.of(
+        "Policies", after, ManagedPolicy::name, policy -> detail(policy, attachments));
   }
 
   private static Fields detail(ManagedPolicy policy, Attachments attachments) {

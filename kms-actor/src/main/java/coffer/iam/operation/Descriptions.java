@@ -6,9 +6,7 @@ import coffer.iam.record.Identity;
 import coffer.iam.record.ManagedPolicy;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /** The structures with which the API describes identities and policies. */
 final class Descriptions {
@@ -68,30 +66,21 @@ final class Descriptions {
         .with("Arn", policy.arn())
         .with("Path", policy.path())
         .with("DefaultVersionId", policy.defaultVersion())
-        .with("AttachmentCount", attachments.attached().getOrDefault(policy.arn(), 0))
-        .with("PermissionsBoundaryUsageCount", attachments.bounds().getOrDefault(policy.arn(), 0))
+        .with("AttachmentCount", attachments.attached(policy))
+        .with("PermissionsBoundaryUsageCount", attachments.bounds(policy))
         .with("IsAttachable", true)
         .time("CreateDate", policy.createdMillis())
         .time("UpdateDate", policy.updatedMillis());
   }
 
-  /** The numbers of identities by the ARN of a policy. */
-  record Attachments(Map<String, Integer> attached, Map<String, Integer> bounds) {
-    static final Attachments NONE = new Attachments(Map.of(), Map.of());
+  /** The numbers of an account's identities that use a policy. */
+  record Attachments(IamDirectory directory, String account) {
+    int attached(ManagedPolicy policy) {
+      return directory.attachments(account, policy.arn());
+    }
 
-    static Attachments of(IamDirectory directory, String account) {
-      var attached = new HashMap<String, Integer>();
-      var bounds = new HashMap<String, Integer>();
-      for (var kind : Identity.Kind.values()) {
-        for (var identity : directory.identities(kind, account)) {
-          identity.grants().attached().forEach(arn -> attached.merge(arn, 1, Integer::sum));
-          var boundary = identity.grants().boundary();
-          if (boundary != null) {
-            bounds.merge(boundary, 1, Integer::sum);
-          }
-        }
-      }
-      return new Attachments(attached, bounds);
+    int bounds(ManagedPolicy policy) {
+      return directory.boundaries(account, policy.arn());
     }
   }
 

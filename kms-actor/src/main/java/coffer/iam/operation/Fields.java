@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * structures and lists of these. Mutable while it is built by one thread.
  */
 public final class Fields {
+  private static final int MEMBER_CHARS = "<member></member>".length();
+
   private final Map<String, Object> values = new LinkedHashMap<>();
 
   /** Adds a value; null adds nothing. */
@@ -47,6 +49,19 @@ public final class Fields {
 
   public Map<String, Object> values() {
     return Collections.unmodifiableMap(values);
+  }
+
+  /** About how many characters a value of an answer has on the wire. */
+  static long characters(Object value) {
+    return switch (value) {
+      case Fields structure ->
+          structure.values.entrySet().stream()
+              .mapToLong(field -> 2L * field.getKey().length() + characters(field.getValue()))
+              .sum();
+      case List<?> members ->
+          members.stream().mapToLong(member -> MEMBER_CHARS + characters(member)).sum();
+      default -> value.toString().length();
+    };
   }
 
   @Override

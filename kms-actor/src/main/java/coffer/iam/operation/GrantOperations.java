@@ -13,12 +13,16 @@ import coffer.kms.ring.Stored;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The inline policies, attached policies and permissions boundaries of identities. */
 final class GrantOperations {
   /** AWS's default quota for managed policies attached to one identity. */
   static final int ATTACHED_MAX = 10;
+
+  /** All inline policies of an identity are in one row, as they were written. */
+  static final int INLINE_WRITTEN_CHARS_MAX = 131_072;
 
   private final IamEnvironment of;
 
@@ -91,7 +95,19 @@ final class GrantOperations {
               + " "
               + identity.name());
     }
+    int written = withWhiteSpace(inline);
+    if (written > INLINE_WRITTEN_CHARS_MAX
+        && written > withWhiteSpace(identity.grants().inline())) {
+      throw new IamException(
+          Code.LimitExceeded,
+          "The inline policies of %s %s may have %d characters in all, with white space."
+              .formatted(kind.resource(), identity.name(), INLINE_WRITTEN_CHARS_MAX));
+    }
     return change(stored, identity.grants().withInline(inline));
+  }
+
+  private static int withWhiteSpace(Map<String, String> policies) {
+    return policies.values().stream().mapToInt(String::length).sum();
   }
 
   private static IamException noInline(Kind kind, String name) {

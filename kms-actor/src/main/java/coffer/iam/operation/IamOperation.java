@@ -101,6 +101,14 @@ public record IamOperation(
     }
   }
 
+  /**
+   * Whether no quota of memory stands against it. These operations take something away or are the
+   * operator's, yet some store a few bytes, such as the ID of a deleted user.
+   */
+  boolean worksInFullAccount() {
+    return area == Area.TENANTS || name.startsWith("Delete") || name.equals("UpdateAccessKey");
+  }
+
   /** Whether the operation changes nothing. */
   public boolean readOnly() {
     return name.startsWith("Get") || name.startsWith("List") || name.startsWith("Simulate");

@@ -8,6 +8,7 @@ import coffer.iam.record.AccessKey;
 import coffer.kms.envelope.TamperedException;
 import coffer.kms.ring.KeyRing;
 import coffer.kms.ring.OptimisticWrites;
+import coffer.kms.ring.RingQuota;
 import coffer.kms.rootkey.RootKey;
 import coffer.policy.PolicyDocument;
 import java.nio.charset.StandardCharsets;
@@ -31,6 +32,7 @@ public final class IamService {
   private static final int ATTEMPTS_MAX = 12;
 
   private final OptimisticWrites writes;
+  private final OptimisticWrites limitedWrites;
   private final IamDirectory directory;
   private final IamPrincipals principals;
   private final RootKey rootKey;
@@ -57,6 +59,9 @@ public final class IamService {
       String region) {
     this.writes =
         new OptimisticWrites(ring::write, ATTEMPTS_MAX, System::nanoTime, IamService::error);
+    var quota = new RingQuota(ring, why -> new IamException(Code.LimitExceeded, why));
+    this.limitedWrites =
+        new OptimisticWrites(quota::write, ATTEMPTS_MAX, System::nanoTime, IamService::error);
     this.directory = directory;
     this.principals = new IamPrincipals(directory);
     this.rootKey = rootKey;
@@ -153,7 +158,7 @@ public final class IamService {
   }
 
   private CompletionStage<Fields> run(IamOperation operation, IamCall call) {
-    return writes
+    return (operation.worksInFullAccount() ? writes : limitedWrites)
         .run(
             () -> {
               authorize(operation, call);

@@ -102,7 +102,7 @@ final class IdentityOperations {
     if (of.directory().identity(kind, call.account(), name).isPresent()) {
       throw exists(kind, name);
     }
-    if (of.directory().identities(kind, call.account()).size() >= IDENTITIES_MAX) {
+    if (of.directory().count(kind, call.account()) >= IDENTITIES_MAX) {
       throw IamEnvironment.quota(kind.word() + "sPerAccount", IDENTITIES_MAX);
     }
     var target = created(kind, call);
@@ -168,36 +168,25 @@ final class IdentityOperations {
   private Outcome getGroup(IamCall call) {
     var group = of.identity(Kind.GROUP, call).value();
     var answer = new Fields().with("Group", of.descriptions().brief(group));
-    return Outcome.answer(
-        Pages.add(
-            answer,
+    var members =
+        Pages.Part.of(
             "Users",
-            call.parameters(),
-            members(group),
+            after -> of.directory().members(group, after),
             Identity::name,
-            of.descriptions()::brief));
-  }
-
-  private List<Identity> members(Identity group) {
-    return of.directory().identities(Kind.USER, group.account()).stream()
-        .filter(user -> user.groups().stream().anyMatch(group.name()::equalsIgnoreCase))
-        .toList();
+            of.descriptions()::brief);
+    return Outcome.answer(Pages.add(answer, call.parameters(), List.of(members)));
   }
 
   private Outcome list(Kind kind, IamCall call) {
     var prefix = call.parameters().pathPrefix();
     var found =
-        of.directory().identities(kind, call.account()).stream()
-            .filter(identity -> identity.path().startsWith(prefix))
-            .toList();
-    return Outcome.answer(
-        Pages.add(
-            new Fields(),
-            kind.word() + "s",
-            call.parameters(),
-            found,
-            Identity::name,
-            of.descriptions()::brief));
+        Pages.Part.of(
+                kind.word() + "s",
+                after -> of.directory().identities(kind, call.account(), after),
+                Identity::name,
+                of.descriptions()::brief)
+            .only(identity -> identity.path().startsWith(prefix));
+    return Outcome.answer(Pages.add(new Fields(), call.parameters(), List.of(found)));
   }
 
   private Outcome delete(Kind kind, IamCall call) {
@@ -213,7 +202,8 @@ final class IdentityOperations {
     if (!identity.grants().inline().isEmpty()) {
       throw conflict("must delete policies first.");
     }
-    if (!identity.groups().isEmpty() || kind == Kind.GROUP && !members(identity).isEmpty()) {
+    if (!identity.groups().isEmpty()
+        || kind == Kind.GROUP && of.directory().members(identity, "").findAny().isPresent()) {
       throw conflict("must remove users from group first.");
     }
     var deletion = Outcome.write(write);
@@ -268,7 +258,7 @@ final class IdentityOperations {
   }
 
   private void renameInMembers(Identity group, String name, List<Write> writes) {
-    var members = members(group);
+    var members = of.directory().members(group, "").limit(RENAMED_MAX + 1).toList();
     if (members.size() > RENAMED_MAX) {
       throw new IamException(
           Code.LimitExceeded,

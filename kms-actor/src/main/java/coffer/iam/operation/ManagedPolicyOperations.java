@@ -17,7 +17,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 
 /** Managed policies and their versions. */
 final class ManagedPolicyOperations {
@@ -73,7 +75,7 @@ final class ManagedPolicyOperations {
           Code.EntityAlreadyExists,
           "A policy called " + name + " already exists. Duplicate names are not allowed.");
     }
-    if (of.directory().policies(call.account()).size() >= POLICIES_MAX) {
+    if (of.directory().policyCount(call.account()) >= POLICIES_MAX) {
       throw IamEnvironment.quota("PoliciesPerAccount", POLICIES_MAX);
     }
     long now = of.now();
@@ -92,7 +94,8 @@ final class ManagedPolicyOperations {
             Tags.given(parameters));
     return new Outcome(
         List.of(of.directory().policyTable().creation(policy)),
-        new Fields().with("Policy", described(policy, Attachments.NONE)));
+        new Fields()
+            .with("Policy", described(policy, new Attachments(of.directory(), call.account()))));
   }
 
   private String document(IamParameters parameters) {
@@ -113,16 +116,15 @@ final class ManagedPolicyOperations {
     var policy = of.policy(call).value();
     return Outcome.answer(
         new Fields()
-            .with("Policy", described(policy, Attachments.of(of.directory(), call.account()))));
+            .with("Policy", described(policy, new Attachments(of.directory(), call.account()))));
   }
 
   private Outcome delete(IamCall call) {
     var stored = of.policy(call);
     var policy = stored.value();
     var write = of.directory().policyTable().removal(stored);
-    var attachments = Attachments.of(of.directory(), call.account());
-    if (attachments.attached().containsKey(policy.arn())
-        || attachments.bounds().containsKey(policy.arn())) {
+    var attachments = new Attachments(of.directory(), call.account());
+    if (attachments.attached(policy) > 0 || attachments.bounds(policy) > 0) {
       throw new IamException(Code.DeleteConflict, "Cannot delete a policy attached to entities.");
     }
     if (policy.versions().size() > 1) {
@@ -139,28 +141,32 @@ final class ManagedPolicyOperations {
     var scope = parameters.oneOf("Scope", "All", List.of("All", "AWS", "Local"));
     var usage = parameters.optionalOneOf("PolicyUsageFilter", USAGES);
     var prefix = parameters.pathPrefix();
-    var attachments = Attachments.of(of.directory(), call.account());
-    var used =
-        usage.equals(Optional.of(AS_BOUNDARY)) ? attachments.bounds() : attachments.attached();
+    var attachments = new Attachments(of.directory(), call.account());
+    ToIntFunction<ManagedPolicy> uses =
+        usage.equals(Optional.of(AS_BOUNDARY)) ? attachments::bounds : attachments::attached;
     boolean onlyUsed = parameters.flag("OnlyAttached") || usage.isPresent();
     Predicate<ManagedPolicy> wanted =
-        policy -> policy.path().startsWith(prefix) && (!onlyUsed || used.containsKey(policy.arn()));
-    var found = new ArrayList<ManagedPolicy>();
-    if (!scope.equals("AWS")) {
-      of.directory().policies(call.account()).stream().filter(wanted).forEach(found::add);
-    }
-    if (!scope.equals("Local")) {
-      AwsManagedPolicies.all().stream().filter(wanted).forEach(found::add);
-    }
-    found.sort(Comparator.comparing(ManagedPolicy::arn, String.CASE_INSENSITIVE_ORDER));
-    return Outcome.answer(
-        Pages.add(
-            new Fields(),
-            "Policies",
-            parameters,
-            found,
-            ManagedPolicy::arn,
-            policy -> Descriptions.policy(policy, attachments)));
+        policy -> policy.path().startsWith(prefix) && (!onlyUsed || uses.applyAsInt(policy) > 0);
+    var ofAws =
+        AwsManagedPolicies.all().stream()
+            .sorted(Comparator.comparing(ManagedPolicy::arn, String.CASE_INSENSITIVE_ORDER))
+            .toList();
+    Function<ManagedPolicy, Fields> shown = policy -> Descriptions.policy(policy, attachments);
+    // The digits of an account come before "aws" in ARNs.
+    var parts =
+        List.of(
+            Pages.Part.of(
+                    "Policies",
+                    after -> of.directory().policiesByArn(call.account(), after),
+                    ManagedPolicy::arn,
+                    shown)
+                .only(wanted)
+                .emptyUnless(!scope.equals("AWS")),
+            Pages.Part.of(
+                    "Policies", Pages.after(ofAws, ManagedPolicy::arn), ManagedPolicy::arn, shown)
+                .only(wanted)
+                .emptyUnless(!scope.equals("Local")));
+    return Outcome.answer(Pages.add(new Fields(), parameters, parts));
   }
 
   private Outcome createVersion(IamCall call) {
@@ -249,22 +255,19 @@ final class ManagedPolicyOperations {
     var filter = parameters.optionalOneOf("EntityFilter", Descriptions.ENTITY_TYPES);
     var usages = parameters.optionalOneOf("PolicyUsageFilter", USAGES).map(List::of).orElse(USAGES);
     var prefix = parameters.pathPrefix();
-    var lists = new ArrayList<String>();
-    var entries = new ArrayList<Pages.Entry>();
+    var parts = new ArrayList<Pages.Part<Identity>>();
     for (var kind : Kind.values()) {
-      var list = "Policy" + kind.word() + "s";
-      lists.add(list);
-      if (filter.isPresent() && !filter.get().equals(kind.word())) {
-        continue;
-      }
-      for (var identity : of.directory().identities(kind, call.account())) {
-        if (identity.path().startsWith(prefix) && uses(identity, arn, usages)) {
-          var key = kind.ordinal() + "/" + identity.name();
-          entries.add(new Pages.Entry(list, key, () -> named(identity)));
-        }
-      }
+      parts.add(
+          Pages.Part.of(
+                  "Policy" + kind.word() + "s",
+                  after -> of.directory().using(arn, kind, call.account(), after),
+                  Identity::name,
+                  ManagedPolicyOperations::named)
+              .at(kind.ordinal() + "/")
+              .only(identity -> identity.path().startsWith(prefix) && uses(identity, arn, usages))
+              .emptyUnless(filter.isEmpty() || filter.get().equals(kind.word())));
     }
-    return Outcome.answer(Pages.of(lists, parameters, entries));
+    return Outcome.answer(Pages.add(new Fields(), parameters, parts));
   }
 
   private static boolean uses(Identity identity, String policyArn, List<String> usages) {

@@ -103,7 +103,7 @@ final class ProviderOperations {
       throw new IamException(
           Code.EntityAlreadyExists, "Provider with url " + url + " already exists.");
     }
-    if (of.directory().providers(call.account()).size() >= PROVIDERS_MAX) {
+    if (of.directory().providerCount(call.account()) >= PROVIDERS_MAX) {
       throw IamEnvironment.quota("OpenIdConnectProvidersPerAccount", PROVIDERS_MAX);
     }
     var provider =

@@ -12,6 +12,9 @@ import java.util.stream.Stream;
 
 /** The condition keys of a simulation: those of the caller, and the request's ContextEntries. */
 final class SimulatedContext {
+  /** More than the head of a real request can have. */
+  private static final int VALUES_CHARS_MAX = 65_536;
+
   private static final String LIST = "List";
 
   /** The form of values by their type. */
@@ -20,7 +23,7 @@ final class SimulatedContext {
           "string", Pattern.compile("(?s).*"),
           "numeric", Pattern.compile("[-+]?[0-9.]+([eE][-+]?[0-9]+)?"),
           "boolean", Pattern.compile("(?i)true|false"),
-          "ip", Pattern.compile("[0-9A-Fa-f:.]*[:.][0-9A-Fa-f:.]*(/[0-9]{1,3})?"),
+          "ip", Pattern.compile("[0-9A-Fa-f]*[:.][0-9A-Fa-f:.]*(/[0-9]{1,3})?"),
           "binary", Pattern.compile("[A-Za-z0-9+/]*={0,2}"),
           "date", Pattern.compile("[0-9][-+0-9:.TZ]*"));
 
@@ -44,9 +47,16 @@ final class SimulatedContext {
         .forEach(
             (key, value) ->
                 keys.put("aws:principaltag/" + key.toLowerCase(Locale.ROOT), List.of(value)));
+    int characters = 0;
     for (var entry : parameters.structures("ContextEntries")) {
       var name = entry.required("ContextKeyName", 256);
       var values = entry.list("ContextKeyValues");
+      characters += values.stream().mapToInt(String::length).sum();
+      if (characters > VALUES_CHARS_MAX) {
+        throw new IamException(
+            Code.InvalidInput,
+            "The values of ContextEntries may have " + VALUES_CHARS_MAX + " characters in all.");
+      }
       entry.optionalOneOf("ContextKeyType", TYPES).ifPresent(type -> require(name, type, values));
       keys.put(name.toLowerCase(Locale.ROOT), values);
     }

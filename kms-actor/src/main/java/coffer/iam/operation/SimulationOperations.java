@@ -12,17 +12,24 @@ import coffer.policy.PolicySyntaxException;
 import coffer.policy.PolicyType;
 import coffer.policy.Principal;
 import coffer.policy.Principal.Ceiling;
+import coffer.policy.Steps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** The simulation of policies: what they would decide, without a request. */
 final class SimulationOperations {
   private static final Area AREA = Area.SIMULATION;
   private static final int EVALUATIONS_MAX = 10_000;
+  private static final int POLICIES_CHARS_MAX = 262_144;
+  private static final int ACTION_CHARS_MAX = 128;
+  private static final int RESOURCE_CHARS_MAX = 2048;
   private static final String RESULTS = "EvaluationResults";
   private static final Pattern CALLER =
       Pattern.compile("arn:aws:iam::[0-9]{12}:(user|group|role)/.+");
@@ -78,8 +85,14 @@ final class SimulationOperations {
   }
 
   private static List<PolicyDocument> documents(IamCall call, String list) {
+    var texts = call.parameters().list(list);
+    if (texts.stream().mapToInt(String::length).sum() > POLICIES_CHARS_MAX) {
+      throw new IamException(
+          Code.InvalidInput,
+          "The policies of " + list + " may have " + POLICIES_CHARS_MAX + " characters in all.");
+    }
     try {
-      return call.parameters().list(list).stream().map(PolicyDocument::parse).toList();
+      return texts.stream().map(PolicyDocument::parse).toList();
     } catch (PolicySyntaxException wrong) {
       throw new IamException(Code.InvalidInput, String.valueOf(wrong.getMessage()));
     }
@@ -163,16 +176,35 @@ final class SimulationOperations {
           Code.InvalidInput, "At most " + EVALUATIONS_MAX + " actions on resources are simulated.");
     }
     var simulation = Simulation.of(principal, parameters, of.directory().binding().lenient());
-    var results = new ArrayList<Pages.Entry>();
+    requireAtMost(ACTION_CHARS_MAX, "ActionNames", actions);
+    requireAtMost(RESOURCE_CHARS_MAX, "ResourceArns", resources);
     for (var action : actions) {
       if (action.indexOf(':') < 0) {
         throw new IamException(Code.InvalidInput, "Invalid Action Name: " + action);
       }
-      for (var resource : resources) {
-        var key = "%06d".formatted(results.size());
-        results.add(new Pages.Entry(RESULTS, key, () -> simulation.result(action, resource)));
-      }
     }
-    return Outcome.answer(Pages.of(List.of(RESULTS), parameters, results));
+    var numbers = IntStream.range(0, actions.size() * resources.size()).boxed().toList();
+    // Six digits, so that markers sort like the numbers.
+    Function<Integer, String> name = number -> Integer.toString(1_000_000 + number).substring(1);
+    var steps = new AtomicLong();
+    var results =
+        Pages.Part.of(
+            RESULTS,
+            Pages.after(numbers, name),
+            name,
+            number ->
+                simulation.result(
+                    actions.get(number / resources.size()),
+                    resources.get(number % resources.size()),
+                    steps::addAndGet));
+    return Outcome.answer(
+        Pages.add(new Fields(), parameters, List.of(results), () -> steps.get() >= Steps.MAX));
+  }
+
+  private static void requireAtMost(int charsMax, String list, List<String> members) {
+    if (members.stream().anyMatch(member -> member.length() > charsMax)) {
+      throw IamParameters.violated(
+          list, "Member must have length less than or equal to " + charsMax);
+    }
   }
 }

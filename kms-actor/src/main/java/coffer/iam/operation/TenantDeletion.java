@@ -120,11 +120,13 @@ record TenantDeletion(KeyRing ring, IamDirectory directory) {
   /** The removals of the next batch of an account's access keys and identities. */
   private List<Write> remains(String id) {
     var writes = new ArrayList<Write>();
-    for (var key : directory.accessKeys(id).stream().limit(BATCH).toList()) {
+    for (var key : directory.accessKeys(id).limit(BATCH).toList()) {
       writes.add(directory.keyTable().removal(key));
       directory.useRemoval(key.value().id()).ifPresent(writes::add);
     }
-    ring.scan("iam/" + id + "/").stream()
+    ring.contents()
+        .rows("iam/" + id + "/")
+        .after("")
         .limit(BATCH)
         .forEach(row -> writes.add(new Write(row.id(), row.version(), null)));
     return writes;

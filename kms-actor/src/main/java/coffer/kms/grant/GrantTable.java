@@ -4,11 +4,10 @@ import coffer.iam.binding.PrincipalBinding;
 import coffer.kms.ring.DecodedRows;
 import coffer.kms.ring.KeyRecord;
 import coffer.kms.ring.KeyRing;
-import coffer.kms.ring.KeyRing.Row;
 import coffer.kms.ring.KeyRing.Write;
 import coffer.kms.ring.RowCodec;
+import coffer.kms.ring.RowIndex;
 import coffer.kms.ring.Stored;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -29,7 +28,7 @@ public final class GrantTable {
   private final KeyRing ring;
   private final PrincipalBinding binding;
   private final RowCodec<Grant> codec = new RowCodec<>(Grant.class);
-  private final DecodedRows<Grant> decoded = new DecodedRows<>(codec, 10_000);
+  private final DecodedRows<Grant> decoded = new DecodedRows<>(codec);
 
   public GrantTable(KeyRing ring) {
     this(ring, new PrincipalBinding(ring));
@@ -88,17 +87,15 @@ public final class GrantTable {
   }
 
   private boolean any(String prefix, String grantee, Predicate<Grant> condition) {
-    for (var row : ring.scan(prefix)) {
-      var grant = decoded.of(row).value();
-      if (grant.grantee().equals(grantee) && condition.test(grant)) {
-        return true;
-      }
-    }
-    return false;
+    return ring.contents()
+        .rows(prefix)
+        .after("")
+        .map(row -> decoded.of(row).value())
+        .anyMatch(grant -> grant.grantee().equals(grantee) && condition.test(grant));
   }
 
   public int count(OfKey key) {
-    return ring.scan(key.rows()).size();
+    return ring.contents().rows(key.rows()).count();
   }
 
   /**
@@ -109,13 +106,14 @@ public final class GrantTable {
    * @param max the maximum number
    */
   public List<Grant> page(OfKey key, Optional<String> grantee, String after, int max) {
-    var prefix = key.rows();
-    return page(
-        prefix + grantee.map(GrantIds::ofGrantee).orElse(""),
-        prefix + after,
-        row -> true,
-        grant -> grantee.isEmpty() || grant.grantee().equals(grantee.get()),
-        max);
+    return ring.contents()
+        .rows(key.rows())
+        .startingWith(grantee.map(GrantIds::ofGrantee).orElse(""))
+        .after(after)
+        .map(row -> decoded.of(row).value())
+        .filter(grant -> grantee.isEmpty() || grant.grantee().equals(grantee.get()))
+        .limit(max)
+        .toList();
   }
 
   /**
@@ -124,52 +122,17 @@ public final class GrantTable {
    * @param after the place of the last grant before them; empty for the first
    */
   public List<Grant> retirableBy(String principal, String after, int max) {
-    // A search in the encoded rows is much faster than to decode them all.
-    var name = principal.getBytes(StandardCharsets.US_ASCII);
-    return page(
-        PREFIX,
-        PREFIX + after,
-        row -> contains(row.value(), name),
-        grant ->
-            principal.equals(grant.retiringPrincipal())
-                || principal.equals(grant.retiringServicePrincipal()),
-        max);
+    return ring.contents()
+        .indexed(RowIndex.RETIRABLE.of(principal))
+        .after(PREFIX + after)
+        .map(row -> decoded.of(row).value())
+        .limit(max)
+        .toList();
   }
 
   /** The name of a grant among those of all keys. */
   public static String place(Grant grant) {
     return rowId(grant).substring(PREFIX.length());
-  }
-
-  private List<Grant> page(
-      String prefix, String after, Predicate<Row> candidate, Predicate<Grant> condition, int max) {
-    var found = new ArrayList<Grant>();
-    for (var row : ring.scan(prefix)) {
-      if (row.id().compareTo(after) <= 0 || !candidate.test(row)) {
-        continue;
-      }
-      var grant = decoded.of(row).value();
-      if (condition.test(grant)) {
-        found.add(grant);
-        if (found.size() == max) {
-          break;
-        }
-      }
-    }
-    return found;
-  }
-
-  private static boolean contains(byte[] text, byte[] part) {
-    for (int at = 0; at <= text.length - part.length; at++) {
-      int same = 0;
-      while (same < part.length && text[at + same] == part[same]) {
-        same++;
-      }
-      if (same == part.length) {
-        return true;
-      }
-    }
-    return false;
   }
 
   /** The write that creates a grant, which must not exist yet. */

@@ -93,7 +93,7 @@ public final class AliasRules {
   }
 
   public static void requireBelowLimit(KmsEnvironment kms, KmsCallContext call) {
-    if (kms.table().aliases(call.account()).size() >= ALIASES_MAX) {
+    if (kms.table().aliasCount(call.account()) >= ALIASES_MAX) {
       throw new KmsException(
           Code.LimitExceededException, "The account has " + ALIASES_MAX + " aliases already.");
     }

@@ -1,11 +1,13 @@
 package coffer.kms.key;
 
 import coffer.kms.key.KmsException.Code;
+import coffer.kms.ring.KeyRing;
 import coffer.kms.ring.KeyRing.Write;
-import coffer.kms.ring.KeyTable;
 import coffer.kms.ring.OptimisticWrites;
+import coffer.kms.ring.RingQuota;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -16,17 +18,23 @@ public final class KeyRingTransaction {
   private static final int ATTEMPTS_MAX = 8;
 
   private final OptimisticWrites writes;
+  private final OptimisticWrites limitedWrites;
 
-  KeyRingTransaction(KeyTable table) {
-    writes =
-        new OptimisticWrites(
-            table::write,
-            ATTEMPTS_MAX,
-            System::nanoTime,
-            _ ->
-                new KmsException(
-                    Code.DependencyTimeoutException,
-                    "The request conflicted with others. Please try again."));
+  KeyRingTransaction(KeyRing ring) {
+    var quota = new RingQuota(ring, why -> new KmsException(Code.LimitExceededException, why));
+    writes = through(ring::write);
+    limitedWrites = through(quota::write);
+  }
+
+  private static OptimisticWrites through(Function<List<Write>, CompletionStage<Boolean>> ring) {
+    return new OptimisticWrites(
+        ring,
+        ATTEMPTS_MAX,
+        System::nanoTime,
+        _ ->
+            new KmsException(
+                Code.DependencyTimeoutException,
+                "The request conflicted with others. Please try again."));
   }
 
   /**
@@ -45,6 +53,17 @@ public final class KeyRingTransaction {
   }
 
   /**
+   * As {@link #run}, for a change that stores something of the client's choice. Fails with
+   * LimitExceededException if the account would outgrow its {@link RingQuota}.
+   */
+  public <R> CompletionStage<R> runWithinQuota(Supplier<Change<R>> decide) {
+    return limitedWrites.run(decide, Change::writes).thenApply(Change::answer);
+  }
+
+  /**
+   * Makes a change that works also in a full account: a deletion, a change of state, or Coffer's
+   * own work.
+   *
    * @param decide reads the rows and returns the change; called again after a conflict
    */
   public <R> CompletionStage<R> run(Supplier<Change<R>> decide) {

@@ -110,14 +110,10 @@ public record KmsEnvironment(
         table,
         arns,
         new KeyFinder(table, arns),
-        new KeyAccess(
-            new KmsRequestContext.ServerContext(
-                clock, region, new KeyAliases(table, ring::revision)),
-            grants,
-            tokens),
+        new KeyAccess(new KmsRequestContext.ServerContext(clock, region, table), grants, tokens),
         grants,
         tokens,
-        new KeyRingTransaction(table),
+        new KeyRingTransaction(ring),
         new SymmetricKeys(sealer, random, allReadSalts),
         new KeySecrets(key -> sealer.open(key.current().sealed(), key.arn(), key.current().id())),
         new KeyMaterialGenerator(sealer, random, clock),

@@ -2,6 +2,7 @@ package coffer.kms.key;
 
 import coffer.kms.ring.KeyRecord;
 import coffer.kms.ring.KeySpec;
+import coffer.kms.ring.KeyTable;
 import coffer.kms.ring.KeyUsage;
 import coffer.policy.Principal;
 import coffer.policy.RequestContext;
@@ -19,11 +20,23 @@ import java.util.Optional;
  * @param subject the existing key, or the one to create; empty for operations without a key
  */
 public record KmsRequestContext(
-    ServerContext server, KmsCallContext call, Optional<Subject> subject, KmsParameters parameters)
+    ServerContext server,
+    KmsCallContext call,
+    Optional<Subject> subject,
+    KmsParameters parameters,
+    ContextPairs pairs)
     implements RequestContext {
 
+  KmsRequestContext(
+      ServerContext server,
+      KmsCallContext call,
+      Optional<Subject> subject,
+      KmsParameters parameters) {
+    this(server, call, subject, parameters, new ContextPairs(parameters.encryptionContext()));
+  }
+
   /** The context shared by all requests. */
-  record ServerContext(Clock clock, String region, KeyAliases aliases) {}
+  record ServerContext(Clock clock, String region, KeyTable table) {}
 
   /**
    * An existing key, or one that is about to be created.
@@ -154,6 +167,6 @@ public record KmsRequestContext(
 
   /** All aliases of the key. */
   List<String> resourceAliases() {
-    return subject.flatMap(Subject::record).map(server.aliases()::of).orElse(List.of());
+    return subject.flatMap(Subject::record).map(server.table()::aliasNames).orElse(List.of());
   }
 }

@@ -122,7 +122,7 @@ public final class KmsTable {
               "kms:EncryptionContext:",
               ConditionType.TEXT,
               WITH_CONTEXT,
-              member(KmsRequestContext::encryptionContext))
+              (of, member) -> of.pairs().values(member))
           .key(
               "kms:EncryptionContextKeys",
               ConditionType.TEXT,

@@ -42,7 +42,7 @@ public final class CreateAlias implements KmsOperation<CreateAlias.Request, Empt
     var name = AliasRules.newName(request.aliasName());
     var keyId = Constraints.keyId(request.targetKeyId(), "targetKeyId");
     return kms.transaction()
-        .run(
+        .runWithinQuota(
             () -> {
               var key = AliasRules.target(kms, keyId, call);
               AliasRules.require(kms, "kms:CreateAlias", name, key, call);

@@ -146,14 +146,14 @@ public final class CreateKey implements KmsOperation<CreateKey.Request, CreateKe
 
   private CompletionStage<Response> create(KeyRecord key) {
     return kms.transaction()
-        .run(
+        .runWithinQuota(
             () ->
                 KeyRingTransaction.Change.of(
                     kms.table().creation(key), new Response(KeyMetadata.of(key))));
   }
 
   private void requireBelowLimit(String account) {
-    if (kms.table().keys(account).size() >= KEYS_MAX) {
+    if (kms.table().keyCount(account) >= KEYS_MAX) {
       throw new KmsException(
           Code.LimitExceededException, "The account has " + KEYS_MAX + " keys already.");
     }

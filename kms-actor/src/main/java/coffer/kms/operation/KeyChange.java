@@ -20,12 +20,19 @@ public final class KeyChange {
    */
   public static CompletionStage<EmptyResponse> run(
       KmsEnvironment kms, String keyId, KmsCallContext call, UnaryOperator<KeyRecord> change) {
-    return kms.transaction()
-        .run(
-            () -> {
-              var key = kms.keys().findById(keyId, call);
-              return KeyRingTransaction.Change.of(
-                  kms.table().change(key, change.apply(key.value())), new EmptyResponse());
-            });
+    return kms.transaction().run(() -> decide(kms, keyId, call, change));
+  }
+
+  /** The same for a change that stores text of the client's choice. */
+  public static CompletionStage<EmptyResponse> runWithinQuota(
+      KmsEnvironment kms, String keyId, KmsCallContext call, UnaryOperator<KeyRecord> change) {
+    return kms.transaction().runWithinQuota(() -> decide(kms, keyId, call, change));
+  }
+
+  private static KeyRingTransaction.Change<EmptyResponse> decide(
+      KmsEnvironment kms, String keyId, KmsCallContext call, UnaryOperator<KeyRecord> change) {
+    var key = kms.keys().findById(keyId, call);
+    return KeyRingTransaction.Change.of(
+        kms.table().change(key, change.apply(key.value())), new EmptyResponse());
   }
 }

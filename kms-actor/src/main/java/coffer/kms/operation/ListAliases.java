@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,15 +45,26 @@ public final class ListAliases implements KmsOperation<ListAliases.Request, List
   public CompletionStage<Response> perform(Request request, KmsCallContext call) {
     kms.access().requireInAccount("kms:ListAliases", "*", call);
     int limit = Constraints.range(request.limit(), 50, "limit", 1, 100);
-    var aliases =
-        kms.table().aliases(call.account()).stream()
-            .map(alias -> Entry.of(alias.value()))
-            .collect(Collectors.toCollection(ArrayList::new));
+    var aliases = new ArrayList<Entry>();
     if (request.keyId() != null) {
       var keyId = Constraints.keyId(request.keyId(), "keyId");
       var key = kms.keys().findById(keyId, call).value();
-      aliases.removeIf(alias -> !key.keyId().equals(alias.targetKeyId()));
-    } else if (kms.table().alias(call.account(), AwsManagedKey.ALIAS).isEmpty()) {
+      if (key.account().equals(call.account())) {
+        var after = Page.after(request.marker());
+        kms.table().aliasNames(key).stream()
+            .filter(name -> name.compareTo(after) > 0)
+            .limit(limit + 1L)
+            .flatMap(name -> kms.table().alias(key.account(), name).stream())
+            .forEach(alias -> aliases.add(Entry.of(alias.value())));
+      }
+    } else {
+      kms.table()
+          .aliases(call.account(), Page.after(request.marker()))
+          .limit(limit + 1L)
+          .forEach(alias -> aliases.add(Entry.of(alias.value())));
+    }
+    if (request.keyId() == null
+        && kms.table().alias(call.account(), AwsManagedKey.ALIAS).isEmpty()) {
       var arn = kms.arns().alias(call.account(), AwsManagedKey.ALIAS);
       aliases.add(new Entry(AwsManagedKey.ALIAS, arn, null, null, null));
       aliases.sort(Comparator.comparing(Entry::aliasName));

@@ -36,9 +36,8 @@ public final class ListKeys implements KmsOperation<ListKeys.Request, ListKeys.R
   public CompletionStage<Response> perform(Request request, KmsCallContext call) {
     kms.access().requireInAccount("kms:ListKeys", "*", call);
     int limit = Constraints.range(request.limit(), 100, "limit", 1, 1000);
-    var page =
-        Page.of(
-            kms.table().keys(call.account()), key -> key.value().keyId(), limit, request.marker());
+    var next = kms.table().keys(call.account(), Page.after(request.marker()), limit + 1);
+    var page = Page.of(next, key -> key.value().keyId(), limit, request.marker());
     var entries =
         page.items().stream()
             .map(key -> new Entry(key.value().keyId(), key.value().arn()))

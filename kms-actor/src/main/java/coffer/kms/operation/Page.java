@@ -24,7 +24,7 @@ public record Page<T>(List<T> items, @Nullable String nextMarker) {
   /**
    * Returns the page after the marker.
    *
-   * @param sorted all items, sorted by {@code name}
+   * @param sorted by {@code name}: all items, or at least one more than the page after the marker
    * @param marker from the previous page; null for the first page
    */
   public static <T> Page<T> of(

@@ -48,7 +48,7 @@ public final class PutKeyPolicy implements KmsOperation<PutKeyPolicy.Request, Em
     var submitted = Constraints.required(request.policy(), "policy");
     boolean bypass = Boolean.TRUE.equals(request.bypassPolicyLockoutSafetyCheck());
     return kms.transaction()
-        .run(
+        .runWithinQuota(
             () -> {
               var key = kms.keys().findById(keyId, call);
               var parameters = KmsParameters.of(KmsParameters.BYPASS, bypass);

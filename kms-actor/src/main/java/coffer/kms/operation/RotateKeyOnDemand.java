@@ -40,7 +40,7 @@ public final class RotateKeyOnDemand
   public CompletionStage<Response> perform(Request request, KmsCallContext call) {
     var keyId = Constraints.keyId(request.keyId(), "keyId");
     return kms.transaction()
-        .run(
+        .runWithinQuota(
             () -> {
               var key = kms.keys().findById(keyId, call);
               kms.access().require("kms:RotateKeyOnDemand", key.value(), call);

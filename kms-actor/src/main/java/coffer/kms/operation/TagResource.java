@@ -36,7 +36,7 @@ public final class TagResource implements KmsOperation<TagResource.Request, Empt
   public CompletionStage<EmptyResponse> perform(Request request, KmsCallContext call) {
     var keyId = Constraints.keyId(request.keyId(), "keyId");
     var tags = Constraints.required(request.tags(), "tags");
-    return KeyChange.run(
+    return KeyChange.runWithinQuota(
         kms,
         keyId,
         call,

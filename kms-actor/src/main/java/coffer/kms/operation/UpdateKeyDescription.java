@@ -37,7 +37,7 @@ public final class UpdateKeyDescription
             Constraints.required(request.description(), "description"),
             "description",
             Constraints.DESCRIPTION_CHARS_MAX);
-    return KeyChange.run(
+    return KeyChange.runWithinQuota(
         kms,
         keyId,
         call,

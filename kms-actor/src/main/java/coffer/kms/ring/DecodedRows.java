@@ -1,41 +1,77 @@
 package coffer.kms.ring;
 
+import coffer.cache.Caches;
 import coffer.kms.ring.KeyRing.Row;
-import java.util.concurrent.ConcurrentHashMap;
+import com.github.benmanes.caffeine.cache.Cache;
+import java.util.AbstractList;
+import java.util.List;
 
 /**
- * A cache of decoded records by row, so that the record of a busy key is not decoded for every
- * request. Cleared when it is full.
+ * The decoded records of rows, so that the record of a busy key is not decoded for every request.
+ * All tables share one bound of bytes. A record is found by the identity of its row, and is
+ * forgotten with it: versions begin anew when a row is deleted and created again. Thread-safe.
  */
 public final class DecodedRows<T> {
+  private static final int HEAP_DIVISOR = 64;
+
+  /** Half of what a string costs in a record or map, without its characters. */
+  private static final int QUOTE_BYTES = 24;
+
+  private static final Cache<Row, Stored<?>> DECODED =
+      Caches.<Row, Stored<?>>ofHeap(HEAP_DIVISOR, (row, _) -> bytes(row.value()))
+          .weakKeys()
+          .build();
+
   private final RowCodec<T> codec;
-  private final int rowsMax;
-  private final ConcurrentHashMap<String, Decoded<T>> decoded = new ConcurrentHashMap<>();
 
-  /** A row and its record. Versions begin anew when a row is deleted and created again. */
-  private record Decoded<T>(Row row, Stored<T> record) {}
-
-  /** A cache of 10,000 rows. */
-  DecodedRows(RowCodec<T> codec) {
-    this(codec, 10_000);
-  }
-
-  public DecodedRows(RowCodec<T> codec, int rowsMax) {
+  public DecodedRows(RowCodec<T> codec) {
     this.codec = codec;
-    this.rowsMax = rowsMax;
   }
 
   /** Returns the record of a row. */
   public Stored<T> of(Row row) {
-    var known = decoded.get(row.id());
-    if (known != null && known.row() == row) {
-      return known.record();
+    return of(row, true);
+  }
+
+  /**
+   * The records of many rows, each decoded when it is read. Neither the list nor the cache keeps
+   * them.
+   */
+  public List<Stored<T>> ofAll(List<Row> rows) {
+    return new AbstractList<>() {
+      @Override
+      public Stored<T> get(int at) {
+        return of(rows.get(at), false);
+      }
+
+      @Override
+      public int size() {
+        return rows.size();
+      }
+    };
+  }
+
+  @SuppressWarnings("unchecked") // The type of the value is tested.
+  private Stored<T> of(Row row, boolean keep) {
+    var known = DECODED.getIfPresent(row);
+    if (known != null && codec.type().isInstance(known.value())) {
+      return (Stored<T>) known;
     }
     var fresh = new Stored<>(row.id(), row.version(), codec.decode(row.value()));
-    if (decoded.size() >= rowsMax) {
-      decoded.clear();
+    if (keep) {
+      DECODED.put(row, fresh);
     }
-    decoded.put(row.id(), new Decoded<>(row, fresh));
     return fresh;
+  }
+
+  /** An estimate of the memory of a record, from its encoding by {@link RowCodec}. */
+  public static long bytes(byte[] json) {
+    long quotes = 0;
+    for (int at = 1; at < json.length; at++) {
+      if (json[at] == '"' && json[at - 1] != '\\') {
+        quotes++;
+      }
+    }
+    return 2L * json.length + QUOTE_BYTES * quotes;
   }
 }

@@ -26,11 +26,22 @@ public interface KeyRing {
    */
   record Write(String id, long expectedVersion, byte @Nullable [] value) {}
 
-  /** Returns the row as of the last change that this node has applied. */
-  Optional<Row> read(String id);
+  /** The rows as of the last change that this node has applied. */
+  RingContents contents();
+
+  default Optional<Row> read(String id) {
+    return contents().read(id);
+  }
 
   /** Returns all rows whose ID starts with {@code prefix}, in byte order of their IDs. */
-  List<Row> scan(String prefix);
+  default List<Row> scan(String prefix) {
+    return contents().rows(prefix).all();
+  }
+
+  /** The memory that the rows of all accounts may take, see {@link RingQuota}. */
+  default long bytesMax() {
+    return RingQuota.bytesOfHeap();
+  }
 
   /** A number that grows with each change of rows that this node has applied. */
   long revision();

@@ -2,13 +2,13 @@ package coffer.kms.ring;
 
 import coffer.kms.ring.KeyRing.Row;
 import coffer.kms.ring.KeyRing.Write;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
 /**
  * The typed view of the key ring: keys and aliases as records. Rows: {@code key/<account>/<key
@@ -23,6 +23,9 @@ public final class KeyTable {
   private static final String STORE_KEY = "store-key";
   private static final String KEYS = "key/";
   private static final String KEYS_V2 = "key-v2/";
+  private static final String ALIAS = "alias/";
+  private static final Comparator<Row> BY_ACCOUNT_AND_ID =
+      Comparator.comparing(KeyTable::accountAndId);
 
   /** The specs of {@link #KEYS}; all later ones belong to {@link #KEYS_V2}. */
   private static final Set<KeySpec> FIRST_SPECS =
@@ -54,26 +57,41 @@ public final class KeyTable {
     return ring.read(KEYS + row).or(() -> ring.read(KEYS_V2 + row)).map(keys::of);
   }
 
-  /** All keys of the account, sorted by ID. */
+  /** All keys of the account, sorted by ID. They are decoded when they are read. */
   public List<Stored<KeyRecord>> keys(String account) {
     return scan(account + "/");
   }
 
-  /** All keys of all accounts. */
+  /** The same for all accounts. */
   public List<Stored<KeyRecord>> allKeys() {
     return scan("");
   }
 
+  /** The first keys of the account after an ID, sorted by ID. */
+  public List<Stored<KeyRecord>> keys(String account, String after, int max) {
+    return keys.ofAll(
+        ofBothKinds(account + "/")
+            .flatMap(rows -> rows.after(after).limit(max))
+            .sorted(BY_ACCOUNT_AND_ID)
+            .limit(max)
+            .toList());
+  }
+
+  public int keyCount(String account) {
+    return ofBothKinds(account + "/").mapToInt(RowRange::count).sum();
+  }
+
   private List<Stored<KeyRecord>> scan(String prefix) {
-    var first = ring.scan(KEYS + prefix);
-    var second = ring.scan(KEYS_V2 + prefix);
-    if (second.isEmpty()) {
-      return first.stream().map(keys::of).toList();
-    }
-    var all = new ArrayList<>(first);
-    all.addAll(second);
-    all.sort(Comparator.comparing(KeyTable::accountAndId));
-    return all.stream().map(keys::of).toList();
+    return keys.ofAll(
+        ofBothKinds(prefix)
+            .flatMap(rows -> rows.all().stream())
+            .sorted(BY_ACCOUNT_AND_ID)
+            .toList());
+  }
+
+  private Stream<RowRange> ofBothKinds(String prefix) {
+    var contents = ring.contents();
+    return Stream.of(contents.rows(KEYS + prefix), contents.rows(KEYS_V2 + prefix));
   }
 
   private static String accountAndId(Row key) {
@@ -92,9 +110,37 @@ public final class KeyTable {
     return ring.read(aliasRow(account, name)).map(aliases::of);
   }
 
-  /** All aliases of the account, sorted by name. */
-  public List<Stored<AliasRecord>> aliases(String account) {
-    return ring.scan("alias/" + account + "/").stream().map(aliases::of).toList();
+  /**
+   * The aliases of the account, sorted by name.
+   *
+   * @param after a name; empty for all
+   */
+  public Stream<Stored<AliasRecord>> aliases(String account, String after) {
+    var rest = after.startsWith(ALIAS) ? after.substring(ALIAS.length()) : "";
+    return aliasRows(account).after(rest).map(aliases::of);
+  }
+
+  public int aliasCount(String account) {
+    return aliasRows(account).count();
+  }
+
+  private RowRange aliasRows(String account) {
+    return ring.contents().rows(aliasRow(account, ALIAS));
+  }
+
+  /** The aliases of a key, sorted by name. They are decoded when they are read. */
+  public List<Stored<AliasRecord>> aliases(KeyRecord key) {
+    return aliases.ofAll(aliasRows(key).all());
+  }
+
+  /** Their names, which are found without decoding. */
+  public List<String> aliasNames(KeyRecord key) {
+    int start = aliasRow(key.account(), ALIAS).length();
+    return aliasRows(key).all().stream().map(row -> ALIAS + row.id().substring(start)).toList();
+  }
+
+  private RowRange aliasRows(KeyRecord key) {
+    return ring.contents().indexed(RowIndex.ALIASES.of(key.account(), key.keyId()));
   }
 
   /** The write that creates a key, which must not exist yet. */
@@ -136,7 +182,7 @@ public final class KeyTable {
   }
 
   private static String aliasRow(String account, String name) {
-    return "alias/" + account + "/" + name.substring("alias/".length());
+    return ALIAS + account + "/" + name.substring(ALIAS.length());
   }
 
   /** Whether the key ring is {@linkplain KeyRing#complete complete} on this node. */

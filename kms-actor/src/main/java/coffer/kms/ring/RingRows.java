@@ -1,35 +1,44 @@
 package coffer.kms.ring;
 
-import coffer.kms.ring.KeyRing.Row;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable map of the key ring's rows, in the byte order of their keys. A change makes a new
- * map that shares all but one path with this one, so its cost is logarithmic. It is a treap (Seidel
- * and Aragon, "Randomized Search Trees", 1996).
+ * An immutable map of the key ring's rows or of what follows from them, in the byte order of their
+ * keys. A change makes a new map that shares all but one path with this one, so its cost is
+ * logarithmic. It is a treap (Seidel and Aragon, "Randomized Search Trees", 1996).
  */
-public final class RingRows {
-  public static final RingRows EMPTY = new RingRows(null);
+public final class RingRows<V> {
+  private final @Nullable Node<V> root;
 
-  private final @Nullable Node root;
-
-  /** A search tree by key, and a heap by its random rank. */
-  private record Node(byte[] key, Row row, int rank, @Nullable Node left, @Nullable Node right) {
-    Node between(@Nullable Node lower, @Nullable Node higher) {
-      return new Node(key, row, rank, lower, higher);
+  /**
+   * A search tree by key, and a heap by its random rank.
+   *
+   * @param count of its rows, with those below it
+   */
+  private record Node<V>(
+      byte[] key, V row, int rank, int count, @Nullable Node<V> left, @Nullable Node<V> right) {
+    Node<V> between(@Nullable Node<V> lower, @Nullable Node<V> higher) {
+      return new Node<>(key, row, rank, 1 + rowsIn(lower) + rowsIn(higher), lower, higher);
     }
   }
 
-  private RingRows(@Nullable Node root) {
+  private RingRows(@Nullable Node<V> root) {
     this.root = root;
   }
 
-  public Optional<Row> find(byte[] key) {
+  public static <V> RingRows<V> empty() {
+    return new RingRows<>(null);
+  }
+
+  public Optional<V> find(byte[] key) {
     var node = root;
     while (node != null) {
       int order = Arrays.compareUnsigned(key, node.key);
@@ -42,19 +51,55 @@ public final class RingRows {
   }
 
   /** The rows from one key up to another, which is left out. */
-  public List<Row> range(byte[] from, byte[] end) {
-    var found = new ArrayList<Row>();
+  public List<V> range(byte[] from, byte[] end) {
+    var found = new ArrayList<V>();
     collect(root, from, end, found);
     return List.copyOf(found);
   }
 
-  public RingRows with(byte[] key, Row row) {
-    var leaf = new Node(key, row, ThreadLocalRandom.current().nextInt(), null, null);
-    return new RingRows(join(join(below(root, key), leaf), above(root, key)));
+  /** The same rows, each found when it is needed. */
+  public Stream<V> stream(byte[] from, byte[] end) {
+    return IntStream.range(countBelow(from), countBelow(end)).mapToObj(this::at);
   }
 
-  public RingRows without(byte[] key) {
-    return new RingRows(join(below(root, key), above(root, key)));
+  /** The number of these rows, without reading them. */
+  public int count(byte[] from, byte[] end) {
+    return Math.max(0, countBelow(end) - countBelow(from));
+  }
+
+  private int countBelow(byte[] key) {
+    int count = 0;
+    var node = root;
+    while (node != null) {
+      boolean below = Arrays.compareUnsigned(node.key, key) < 0;
+      count += below ? 1 + rowsIn(node.left) : 0;
+      node = below ? node.right : node.left;
+    }
+    return count;
+  }
+
+  private V at(int place) {
+    var node = Objects.requireNonNull(root);
+    int left = place;
+    while (left != rowsIn(node.left)) {
+      boolean higher = left > rowsIn(node.left);
+      left -= higher ? 1 + rowsIn(node.left) : 0;
+      node = Objects.requireNonNull(higher ? node.right : node.left);
+    }
+    return node.row;
+  }
+
+  private static <V> int rowsIn(@Nullable Node<V> node) {
+    return node == null ? 0 : node.count;
+  }
+
+  public RingRows<V> with(byte[] key, V row) {
+    var leaf = new Node<>(key, row, ThreadLocalRandom.current().nextInt(), 1, null, null);
+    return new RingRows<>(join(join(below(root, key), leaf), above(root, key)));
+  }
+
+  public RingRows<V> without(byte[] key) {
+    return new RingRows<>(join(below(root, key), above(root, key)));
   }
 
   /** The length of the longest path. */
@@ -62,11 +107,11 @@ public final class RingRows {
     return depth(root);
   }
 
-  private static int depth(@Nullable Node node) {
+  private static <V> int depth(@Nullable Node<V> node) {
     return node == null ? 0 : 1 + Math.max(depth(node.left), depth(node.right));
   }
 
-  private static void collect(@Nullable Node node, byte[] from, byte[] end, List<Row> found) {
+  private static <V> void collect(@Nullable Node<V> node, byte[] from, byte[] end, List<V> found) {
     if (node == null) {
       return;
     }
@@ -83,7 +128,7 @@ public final class RingRows {
     }
   }
 
-  private static @Nullable Node below(@Nullable Node node, byte[] key) {
+  private static <V> @Nullable Node<V> below(@Nullable Node<V> node, byte[] key) {
     if (node == null) {
       return null;
     }
@@ -92,7 +137,7 @@ public final class RingRows {
         : below(node.left, key);
   }
 
-  private static @Nullable Node above(@Nullable Node node, byte[] key) {
+  private static <V> @Nullable Node<V> above(@Nullable Node<V> node, byte[] key) {
     if (node == null) {
       return null;
     }
@@ -102,7 +147,7 @@ public final class RingRows {
   }
 
   /** All keys of {@code lower} are less than those of {@code higher}. */
-  private static @Nullable Node join(@Nullable Node lower, @Nullable Node higher) {
+  private static <V> @Nullable Node<V> join(@Nullable Node<V> lower, @Nullable Node<V> higher) {
     if (lower == null || higher == null) {
       return lower == null ? higher : lower;
     }

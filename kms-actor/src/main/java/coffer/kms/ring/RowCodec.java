@@ -29,6 +29,10 @@ public final class RowCodec<T> {
     this.type = type;
   }
 
+  Class<T> type() {
+    return type;
+  }
+
   public byte[] encode(T record) {
     try {
       var json = JSON.writeValueAsBytes(record);

@@ -104,11 +104,7 @@ public final class KeyDeadlines {
     var writes = new ArrayList<Write>();
     writes.add(kms.table().removal(key));
     kms.uses().removal(key.value()).ifPresent(writes::add);
-    for (var alias : kms.table().aliases(key.value().account())) {
-      if (alias.value().keyId().equals(key.value().keyId())) {
-        writes.add(kms.table().removal(alias));
-      }
-    }
+    kms.table().aliases(key.value()).forEach(alias -> writes.add(kms.table().removal(alias)));
     return writes;
   }
 

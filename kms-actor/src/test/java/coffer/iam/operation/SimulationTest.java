@@ -14,6 +14,7 @@ import coffer.iam.IamException;
 import coffer.iam.IamException.Code;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -108,5 +109,57 @@ final class SimulationTest {
     assertEquals(
         Code.InvalidInput,
         iam.refused("SimulatePrincipalPolicy", ofAnn("s3:GetObject", entry("ip", "home"))));
+  }
+
+  private static String[] custom(String policy, int actions, String... more) {
+    var all = new ArrayList<>(List.of(more));
+    all.addAll(List.of("PolicyInputList.member.1", policy, "MaxItems", "1000"));
+    for (int number = 1; number <= actions; number++) {
+      all.addAll(List.of("ActionNames.member." + number, "s3:Action" + number));
+    }
+    return all.toArray(String[]::new);
+  }
+
+  @Test
+  void longInputsAreRefused() {
+    var all = document("{'Effect':'Allow','Action':'*','Resource':'*'}");
+    var name = "SimulateCustomPolicy";
+    var entry = "ContextEntries.member.1.ContextKey";
+    var value = "a".repeat(65_537);
+    assertEquals(
+        Code.InvalidInput,
+        iam.refused(
+            name,
+            custom(all, 1, entry + "Name", "aws:username", entry + "Values.member.1", value)));
+    assertEquals(
+        Code.ValidationError,
+        iam.refused(name, custom(all, 1, "ResourceArns.member.1", "a".repeat(2049))));
+    assertEquals(
+        Code.ValidationError,
+        iam.refused(name, custom(all, 0, "ActionNames.member.1", "s3:" + "a".repeat(126))));
+    var policies = new ArrayList<String>();
+    for (int number = 2; number <= 10; number++) {
+      policies.addAll(List.of("PolicyInputList.member." + number, all + " ".repeat(30_000)));
+    }
+    assertEquals(
+        Code.InvalidInput, iam.refused(name, custom(all, 1, policies.toArray(String[]::new))));
+  }
+
+  @Test
+  void aCostlySimulationComesInShortPages() {
+    var costly =
+        document("{'Effect':'Allow','Action':'*','Resource':'arn:*" + "a?".repeat(400) + "b*'}");
+    var resource = List.of("ResourceArns.member.1", "arn:" + "a".repeat(2000));
+    var more = new ArrayList<>(resource);
+    var actions = new ArrayList<String>();
+    for (int pages = 1; pages <= 3; pages++) {
+      var page =
+          iam.call("SimulateCustomPolicy", custom(costly, 1000, more.toArray(String[]::new)));
+      structures(page, "EvaluationResults")
+          .forEach(one -> actions.add(text(one, "EvalActionName")));
+      more = new ArrayList<>(resource);
+      more.addAll(List.of("Marker", text(page, "Marker")));
+    }
+    assertEquals(IntStream.rangeClosed(1, 6).mapToObj(n -> "s3:Action" + n).toList(), actions);
   }
 }

@@ -125,8 +125,7 @@ final class KmsTableTest {
     var parameters = new KmsParameters(one, one, one.keySet(), others);
     var facts =
         new KmsRequestContext(
-            new KmsRequestContext.ServerContext(
-                kms.clock, KmsFixture.REGION, new KeyAliases(table, kms.ring::revision)),
+            new KmsRequestContext.ServerContext(kms.clock, KmsFixture.REGION, table),
             call,
             Optional.of(KmsRequestContext.Subject.of(key)),
             parameters);

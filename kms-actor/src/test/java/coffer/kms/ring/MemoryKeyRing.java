@@ -2,15 +2,15 @@ package coffer.kms.ring;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** An in-memory key ring. */
 public final class MemoryKeyRing implements KeyRing {
-  private final TreeMap<String, Row> rows = new TreeMap<>();
+  private RingContents rows = RingContents.EMPTY;
   private volatile long revision;
+  private volatile long bytesMax = RingQuota.bytesOfHeap();
   private final AtomicReference<Runnable> beforeNextWrite = new AtomicReference<>(() -> {});
   private boolean complete = true;
   private Optional<RuntimeException> failure = Optional.empty();
@@ -35,6 +35,16 @@ public final class MemoryKeyRing implements KeyRing {
     beforeNextWrite.getAndSet(() -> {}).run();
   }
 
+  /** Simulates a node with this much memory for the rows of all accounts. */
+  public void bytesMax(long bytes) {
+    bytesMax = bytes;
+  }
+
+  @Override
+  public long bytesMax() {
+    return bytesMax;
+  }
+
   /** Simulates the loss of the quorum. */
   public synchronized void failWrites(RuntimeException with) {
     failure = Optional.of(with);
@@ -46,13 +56,8 @@ public final class MemoryKeyRing implements KeyRing {
   }
 
   @Override
-  public synchronized Optional<Row> read(String id) {
-    return Optional.ofNullable(rows.get(id));
-  }
-
-  @Override
-  public synchronized List<Row> scan(String prefix) {
-    return List.copyOf(rows.subMap(prefix, prefix + Character.MAX_VALUE).values());
+  public synchronized RingContents contents() {
+    return rows;
   }
 
   @Override
@@ -66,7 +71,7 @@ public final class MemoryKeyRing implements KeyRing {
       return CompletableFuture.failedFuture(failure.get());
     }
     for (var write : writes) {
-      var now = rows.get(write.id());
+      var now = rows.read(write.id()).orElse(null);
       if ((now == null ? 0 : now.version()) != write.expectedVersion()) {
         return CompletableFuture.completedFuture(false);
       }
@@ -75,9 +80,9 @@ public final class MemoryKeyRing implements KeyRing {
     for (var write : writes) {
       var value = write.value();
       if (value == null) {
-        rows.remove(write.id());
+        rows = rows.without(write.id());
       } else {
-        rows.put(write.id(), new Row(write.id(), write.expectedVersion() + 1, value));
+        rows = rows.with(new Row(write.id(), write.expectedVersion() + 1, value));
       }
     }
     return CompletableFuture.completedFuture(true);

@@ -22,7 +22,7 @@ final class RingRowsTest {
   void agreesWithASortedMapAndLeavesEarlierVersionsAlone() {
     var random = new Random(1);
     var model = new TreeMap<String, Row>();
-    var rows = RingRows.EMPTY;
+    var rows = RingRows.<Row>empty();
     for (int step = 0; step < 5_000; step++) {
       var id = Integer.toString(random.nextInt(300));
       var key = bytes(id);
@@ -38,13 +38,16 @@ final class RingRowsTest {
       assertEquals(
           List.copyOf(model.subMap(prefix, prefix + "~").values()),
           rows.range(from, bytes(prefix + "~")));
+      var rest = List.copyOf(model.subMap(id, prefix + "~").values());
+      assertEquals(rest, rows.stream(key, bytes(prefix + "~")).toList());
+      assertEquals(rest.size(), rows.count(key, bytes(prefix + "~")));
     }
   }
 
   /** A change copies a few paths. The expected depth is about 40. */
   @Test
   void rowsInKeyOrderMakeNoLongPath() {
-    var rows = RingRows.EMPTY;
+    var rows = RingRows.<Row>empty();
     for (int i = 100_000; i < 150_000; i++) {
       rows = rows.with(bytes("user/" + i), new Row("user/" + i, 1, VALUE));
     }

@@ -1,7 +1,7 @@
 package coffer.node.index;
 
 import coffer.kms.ring.KeyRing;
-import coffer.kms.ring.RingRows;
+import coffer.kms.ring.RingContents;
 import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexCall.RingWrite;
 import coffer.node.index.call.IndexCalls;
@@ -37,7 +37,7 @@ final class ReplicatedKeyRing implements KeyRing {
 
   private final IndexRows stored;
   private final List<CatchUp> catchingUp = new ArrayList<>();
-  private volatile RingRows rows = RingRows.EMPTY;
+  private volatile RingContents rows = RingContents.EMPTY;
   private volatile Optional<IndexCalls> calls = Optional.empty();
   private volatile boolean complete;
   private volatile long revision;
@@ -96,13 +96,13 @@ final class ReplicatedKeyRing implements KeyRing {
     lastChange = index;
   }
 
-  private static RingRows load(IndexView view) {
-    var loaded = RingRows.EMPTY;
+  private static RingContents load(IndexView view) {
+    var loaded = RingContents.EMPTY;
     var prefix = RowKeys.kind(RowKeys.KEY_RING);
     try (var cursor = view.cursor(prefix)) {
       for (cursor.seek(prefix); cursor.on(prefix); cursor.next()) {
         var key = cursor.key();
-        loaded = loaded.with(key, KeyRingCodec.decode(key, cursor.value()));
+        loaded = loaded.with(KeyRingCodec.decode(key, cursor.value()));
       }
     }
     return loaded;
@@ -122,8 +122,8 @@ final class ReplicatedKeyRing implements KeyRing {
       var value = change.getValue();
       next =
           value.isPresent()
-              ? next.with(key, KeyRingCodec.decode(key, value.get()))
-              : next.without(key);
+              ? next.with(KeyRingCodec.decode(key, value.get()))
+              : next.without(RowKeys.nameIn(key));
     }
     become(next, index);
     if (!ours.keySet().stream().allMatch(ReplicatedKeyRing::isLastUse)) {
@@ -135,7 +135,7 @@ final class ReplicatedKeyRing implements KeyRing {
     return LAST_USES.stream().anyMatch(prefix -> Arrays.mismatch(key, prefix) == prefix.length);
   }
 
-  private synchronized void become(RingRows next, long index) {
+  private synchronized void become(RingContents next, long index) {
     rows = next;
     // After the rows, so that whoever has read the position finds all changes up to it.
     position = index;
@@ -151,14 +151,8 @@ final class ReplicatedKeyRing implements KeyRing {
   }
 
   @Override
-  public Optional<Row> read(String id) {
-    return rows.find(RowKeys.keyRing(id));
-  }
-
-  @Override
-  public List<Row> scan(String prefix) {
-    var from = RowKeys.keyRing(prefix);
-    return rows.range(from, RowKeys.prefixEnd(from));
+  public RingContents contents() {
+    return rows;
   }
 
   /**

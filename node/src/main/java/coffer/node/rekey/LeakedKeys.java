@@ -49,11 +49,7 @@ public record LeakedKeys(
   }
 
   List<String> aliases(KeyRecord key) {
-    return new KeyTable(ring)
-        .aliases(key.account()).stream()
-            .filter(alias -> alias.value().keyId().equals(key.keyId()))
-            .map(alias -> alias.value().name())
-            .toList();
+    return new KeyTable(ring).aliasNames(key);
   }
 
   /** The ids of all imported material, including that which waits for the next rotation. */

@@ -67,10 +67,8 @@ public record SameReaders(KeyRing ring, Map<String, List<PolicyDocument>> config
     if (from.multiRegion() != to.multiRegion()) {
       keys.add("kms:multiregion");
     }
-    var keyIds = List.of(from.keyId(), to.keyId());
-    if (new KeyTable(ring)
-        .aliases(from.account()).stream()
-            .anyMatch(alias -> keyIds.contains(alias.value().keyId()))) {
+    var table = new KeyTable(ring);
+    if (!table.aliases(from).isEmpty() || !table.aliases(to).isEmpty()) {
       keys.add("kms:resourcealiases");
     }
     return keys;

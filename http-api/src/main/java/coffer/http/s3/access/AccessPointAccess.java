@@ -6,6 +6,7 @@ import coffer.http.s3.access.S3CallContext.Subject;
 import coffer.http.wire.S3Request;
 import coffer.policy.AccessRequest;
 import coffer.policy.PolicyEvaluator;
+import coffer.policy.Steps;
 import coffer.store.accesspoint.AccessPoint;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketAbac;
@@ -50,6 +51,19 @@ final class AccessPointAccess {
       Optional<AccessPoint> through,
       Map<String, String> tags,
       Question asked) {
+    var steps = new Steps();
+    var refusal = refusal(call, bucket, through, tags, asked, steps);
+    call.request().facts().evaluated(steps);
+    return refusal;
+  }
+
+  private Optional<Refusal> refusal(
+      S3Call call,
+      Bucket bucket,
+      Optional<AccessPoint> through,
+      Map<String, String> tags,
+      Question asked,
+      Steps steps) {
     boolean restricted = PublicAccess.block(bucket, through).restrictPublicBuckets();
     var arn = asked.key().isEmpty() ? bucket.arn() : bucket.arn() + "/" + asked.key();
     var request = request(call, asked, arn, PolicyResource.of(bucket, tags, through));
@@ -59,8 +73,9 @@ final class AccessPointAccess {
             bucket.account(),
             bucket.policy(),
             asked.acl(),
-            policy -> restricted && policy.isPublic());
-    var byBucket = Refusal.either(byName, permissions.refusalAsOriginals(request, bucket));
+            policy -> restricted && policy.isPublic(),
+            steps);
+    var byBucket = Refusal.either(byName, permissions.refusalAsOriginals(request, bucket, steps));
     if (through.isEmpty()) {
       return byBucket;
     }
@@ -72,7 +87,8 @@ final class AccessPointAccess {
             point.account(),
             Optional.ofNullable(point.policy()),
             asked.acl().atAccessPoint(),
-            policy -> restricted && policy.isPublicAtAccessPoint());
+            policy -> restricted && policy.isPublicAtAccessPoint(),
+            steps);
     return point.fileSystem().isPresent() ? byPoint : Refusal.either(byPoint, byBucket);
   }
 
@@ -90,7 +106,8 @@ final class AccessPointAccess {
     var resource = PolicyResource.of(bucket, bucket.tags(), Optional.empty());
     return Refusal.either(
         ownRefusal(call, action, bucket.arn(), resource, subject),
-        permissions.refusalAsOriginals(request(call, asked, bucket.arn(), resource), bucket));
+        permissions.refusalAsOriginals(
+            request(call, asked, bucket.arn(), resource), bucket, new Steps()));
   }
 
   private AccessRequest request(S3Call call, Question asked, String arn, PolicyResource resource) {

@@ -8,6 +8,7 @@ import coffer.http.s3.access.Access.Need;
 import coffer.http.s3.access.GeneralPurposeAccess.Action;
 import coffer.http.s3.access.GeneralPurposeAccess.Existing;
 import coffer.http.s3.access.S3CallContext.Subject;
+import coffer.policy.Steps;
 import coffer.store.acl.Acl;
 import coffer.store.bucket.Bucket;
 import coffer.store.object.ObjectInfo;
@@ -59,6 +60,11 @@ public final class BucketAccess {
   public void requireDeletion(String key, Optional<String> versionId, Optional<String> etag) {
     var action = versionId.isPresent() ? "s3:DeleteObjectVersion" : "s3:DeleteObject";
     var request = call.request();
+    if (request.facts().policySteps() > Steps.OF_REQUEST_MAX) {
+      throw new S3Exception(
+          S3Error.AccessDenied,
+          "The policies take too much work to evaluate for this many keys. Send fewer.");
+    }
     var entry =
         etag.map(tag -> call.with(request.with(request.headers().with(IF_MATCH, tag))))
             .orElse(call);

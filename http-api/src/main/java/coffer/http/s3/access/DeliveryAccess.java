@@ -9,6 +9,7 @@ import coffer.policy.ConditionType;
 import coffer.policy.Principal;
 import coffer.policy.RequestContext;
 import coffer.policy.ServiceTable;
+import coffer.policy.Steps;
 import coffer.store.acl.BucketAcl;
 import coffer.store.acl.ObjectOwnership;
 import coffer.store.bucket.Bucket;
@@ -85,7 +86,8 @@ public final class DeliveryAccess {
                     target.account(),
                     target.policy(),
                     new AclOutcome(true, false, byAcl),
-                    policy -> false))
+                    policy -> false,
+                    new Steps()))
         .isEmpty();
   }
 

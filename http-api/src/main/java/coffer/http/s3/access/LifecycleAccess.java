@@ -11,6 +11,7 @@ import coffer.leniency.Strictness;
 import coffer.policy.ConditionType;
 import coffer.policy.Principal;
 import coffer.policy.ServiceTable;
+import coffer.policy.Steps;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
 import java.time.InstantSource;
@@ -82,7 +83,8 @@ public final class LifecycleAccess {
             bucket.account(),
             bucket.policy(),
             AclOutcome.NO_ACLS,
-            policy -> false)
+            policy -> false,
+            new Steps())
         .isEmpty();
   }
 }

@@ -7,6 +7,7 @@ import coffer.policy.PolicyDocument;
 import coffer.policy.PolicyEvaluator;
 import coffer.policy.PolicySyntaxException;
 import coffer.policy.Principal;
+import coffer.policy.Steps;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketOriginals;
 import java.util.Optional;
@@ -34,10 +35,11 @@ public final class Permissions {
       String owner,
       Optional<String> stored,
       AclOutcome acl,
-      Predicate<PolicyDocument> ownerOnly) {
+      Predicate<PolicyDocument> ownerOnly,
+      Steps steps) {
     var policy = stored.map(this::parsed);
     var caller = request.principal();
-    var verdict = PolicyEvaluator.evaluate(request, acl.with(owner, policy, caller));
+    var verdict = PolicyEvaluator.evaluate(request, acl.with(owner, policy, caller), steps);
     boolean shutOut =
         verdict.allowed()
             && !caller.account().equals(owner)
@@ -46,12 +48,12 @@ public final class Permissions {
   }
 
   /** Decides about a request to a restored copy by the names of its originals. */
-  Optional<Refusal> refusalAsOriginals(AccessRequest request, Bucket bucket) {
+  Optional<Refusal> refusalAsOriginals(AccessRequest request, Bucket bucket, Steps steps) {
     var refusal = Optional.<Refusal>empty();
     for (var original : BucketOriginals.of(bucket)) {
       var verdict =
           CopiedResource.evaluate(
-              request, bucket.arn(), original, bucket.policy().map(this::parsed));
+              request, bucket.arn(), original, bucket.policy().map(this::parsed), steps);
       refusal = Refusal.either(refusal, Refusal.of(verdict, bucket.account()));
     }
     return refusal;

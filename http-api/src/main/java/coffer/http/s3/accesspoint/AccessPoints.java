@@ -9,6 +9,7 @@ import coffer.iam.binding.PrincipalBinding;
 import coffer.kms.ring.DecodedRows;
 import coffer.kms.ring.KeyRing;
 import coffer.kms.ring.KeyRing.Write;
+import coffer.kms.ring.RingQuota;
 import coffer.kms.ring.RowCodec;
 import coffer.kms.ring.Stored;
 import coffer.store.accesspoint.AccessPoint;
@@ -40,11 +41,12 @@ public final class AccessPoints {
   private static final int CONFLICTS_MAX = 10;
 
   private final KeyRing ring;
+  private final RingQuota quota;
   private final Supplier<CompletionStage<Void>> supported;
   private final PrincipalBinding binding;
   private final RowCodec<AccessPoint> codec = new RowCodec<>(AccessPoint.class);
   private final RowCodec<Owned> aliasCodec = new RowCodec<>(Owned.class);
-  private final DecodedRows<AccessPoint> decoded = new DecodedRows<>(codec, OF_ACCOUNT_MAX * 2);
+  private final DecodedRows<AccessPoint> decoded = new DecodedRows<>(codec);
 
   /**
    * @param supported fails, with a sentence for the client, unless all nodes know access points
@@ -58,6 +60,7 @@ public final class AccessPoints {
       KeyRing ring, Supplier<CompletionStage<Void>> supported, PrincipalBinding binding) {
     this.binding = binding;
     this.ring = ring;
+    this.quota = new RingQuota(ring, why -> new S3Exception(S3Error.TooManyAccessPoints, why));
     this.supported = supported;
   }
 
@@ -186,13 +189,13 @@ public final class AccessPoints {
         .get()
         .thenCompose(
             known -> {
-              if (ring.scan(POINTS + point.account() + "/").size() >= OF_ACCOUNT_MAX) {
+              if (ring.contents().rows(POINTS + point.account() + "/").count() >= OF_ACCOUNT_MAX) {
                 throw new S3Exception(
                     S3Error.TooManyAccessPoints,
                     "Account " + point.account() + " has " + OF_ACCOUNT_MAX + " access points.");
               }
               var owned = new Owned(point.account(), point.name());
-              return ring.write(
+              return quota.write(
                   List.of(
                       new Write(row(point.account(), point.name()), 0, codec.encode(point)),
                       new Write(ALIASES + point.alias(), 0, aliasCodec.encode(owned))));
@@ -257,7 +260,7 @@ public final class AccessPoints {
       Stored<AccessPoint> found, byte @Nullable [] value, List<Write> more) {
     var writes = new ArrayList<>(more);
     writes.add(new Write(found.rowId(), found.version(), value));
-    return ring.write(writes);
+    return quota.write(writes);
   }
 
   /** The error for an access point that does not exist. */

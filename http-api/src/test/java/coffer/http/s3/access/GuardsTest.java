@@ -17,9 +17,12 @@ import coffer.http.fakes.Samples;
 import coffer.http.s3.acl.RequestedAcl;
 import coffer.http.s3.operation.object.Fixtures;
 import coffer.http.wire.Headers;
+import coffer.http.wire.RequestFacts;
+import coffer.http.wire.S3Request;
 import coffer.policy.PolicyDocument;
 import coffer.policy.PolicyType;
 import coffer.policy.Principal;
+import coffer.policy.Steps;
 import coffer.store.acl.Acl;
 import coffer.store.acl.ObjectOwnership;
 import coffer.store.bucket.Bucket;
@@ -224,6 +227,44 @@ final class GuardsTest {
     var checks = scene.access.on(scene.call(caller, "/general/b", ignored), BUCKET);
     assertNotEquals(
         OK, answer(() -> checks.requireTagging("b", new TagSet(Map.of("class", "secret")))));
+  }
+
+  @Test
+  void allEntriesOfDeleteObjectsShareABoundOfWork() {
+    var costly = "'Effect':'Deny','Action':'*','Resource':'arn:*" + "a?".repeat(250) + "b*'";
+    var call = scene.call(alice(ALL, costly, costly, costly, costly), "/general?delete", Map.of());
+    var plain = call.request();
+    var facts = new RequestFacts();
+    var counted =
+        new S3Request(
+            plain.method(),
+            plain.rawPath(),
+            plain.rawQuery(),
+            plain.query(),
+            plain.headers(),
+            plain.bucket(),
+            plain.key(),
+            plain.contentLength(),
+            plain.entity(),
+            plain.remoteAddress(),
+            plain.tls(),
+            plain.requestId(),
+            plain.connection(),
+            plain.tlsVersion(),
+            facts,
+            plain.via(),
+            plain.strictness());
+    var checks = scene.access.on(call.with(counted), BUCKET);
+    Runnable deletion =
+        () -> checks.requireDeletion("a".repeat(1000), Optional.empty(), Optional.empty());
+    assertEquals(OK, answer(deletion));
+    for (int key = 1; key < 1000; key++) {
+      answer(deletion);
+    }
+    assertEquals(
+        "The policies take too much work to evaluate for this many keys. Send fewer.",
+        answer(deletion));
+    assertEquals(Steps.OF_REQUEST_MAX, facts.policySteps(), Steps.MAX);
   }
 
   @Test

@@ -83,7 +83,7 @@ public final class CreateGrant implements KmsOperation<CreateGrant.Request, Crea
     var rules = GrantRules.checked(request);
     var conflicted = new AtomicBoolean();
     return kms.transaction()
-        .run(() -> creation(keyId, request, rules, call, conflicted.getAndSet(true)))
+        .runWithinQuota(() -> creation(keyId, request, rules, call, conflicted.getAndSet(true)))
         .thenApply(grant -> new Response(kms.grantTokens().issue(grant), grant.id()));
   }
 

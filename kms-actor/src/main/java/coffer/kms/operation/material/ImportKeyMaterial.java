@@ -131,7 +131,7 @@ public final class ImportKeyMaterial
                   .thenCompose(
                       _ ->
                           kms.transaction()
-                              .run(
+                              .runWithinQuota(
                                   () -> {
                                     var now = authorized(keyId, expiration, call);
                                     var changed =

@@ -270,6 +270,6 @@ final class IamImportTest {
             });
     var refused = assertThrows(StartException.class, () -> run(client, false));
     assertTrue(String.valueOf(refused.getMessage()).contains("iam:ImportAccessKey"));
-    assertEquals(List.of(), target.iam.directory().identities(Kind.USER, MemoryTarget.ACCOUNT));
+    assertEquals(0, target.iam.directory().count(Kind.USER, MemoryTarget.ACCOUNT));
   }
 }

@@ -1,0 +1,60 @@
+package coffer.kms.ring;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import coffer.kms.ring.KeyRing.Write;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class RingQuotaTest {
+  private static final int MIB = 1 << 20;
+
+  private final MemoryKeyRing ring = new MemoryKeyRing();
+  private final RingQuota quota = new RingQuota(ring, IllegalArgumentException::new);
+  private int rows;
+
+  private void add(String account, int bytes) {
+    quota.write(List.of(new Write("key/" + account + "/" + rows++, 0, new byte[bytes])));
+  }
+
+  /** Adds rows until one is refused, and returns the memory of the account. */
+  private long fill(String account) {
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> {
+          for (int row = 0; row < 1000; row++) {
+            add(account, 10_000);
+          }
+        });
+    return ring.contents().bytes(account);
+  }
+
+  private static void assertJustBelow(long limit, long bytes) {
+    assertTrue(bytes <= limit && bytes > limit - 11_000, bytes + " bytes of " + limit);
+  }
+
+  @Test
+  void largeAccountsLeaveRoomForSmallOnes() {
+    ring.bytesMax(4 * MIB);
+    assertJustBelow(2 * MIB, fill("first"));
+    fill("second");
+    assertJustBelow(3 * MIB, ring.contents().bytes());
+    assertJustBelow(RingQuota.SMALL_BYTES, fill("third"));
+    for (int account = 0; account < 20; account++) {
+      fill("small" + account);
+    }
+    assertJustBelow(4 * MIB, ring.contents().bytes());
+  }
+
+  @Test
+  void writesUnderWayCount() {
+    ring.bytesMax(4 * MIB);
+    ring.beforeNextWrite(
+        () -> assertThrows(IllegalArgumentException.class, () -> add("second", MIB * 3 / 2)));
+    add("first", MIB * 3 / 2);
+    add("second", MIB);
+    assertEquals(2, ring.scan("key/").size());
+  }
+}
