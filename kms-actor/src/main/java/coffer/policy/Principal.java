@@ -2,6 +2,7 @@ package coffer.policy;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,6 +92,23 @@ public record Principal(
      * The caller of an unsigned request: matched by {@code "*"} only, without policies of its own.
      */
     ANONYMOUS
+  }
+
+  /** An estimate of its memory, with that of its policies although others may share them. */
+  public long bytes() {
+    long bytes = 1024 + bytesOf(tags.keySet()) + bytesOf(tags.values());
+    bytes += policies.stream().mapToLong(PolicyDocument::bytes).sum();
+    for (var ceiling : ceilings) {
+      bytes += ceiling.policies().stream().mapToLong(PolicyDocument::bytes).sum();
+    }
+    var claims = session.map(TemporarySession::claims).orElse(Map.of());
+    return bytes
+        + claims.values().stream().mapToLong(Principal::bytesOf).sum()
+        + boundArns.values().stream().mapToLong(Principal::bytesOf).sum();
+  }
+
+  private static long bytesOf(Collection<String> texts) {
+    return texts.stream().mapToLong(text -> 48 + 2L * text.length()).sum();
   }
 
   /** The anonymous principal, which belongs to no account. */

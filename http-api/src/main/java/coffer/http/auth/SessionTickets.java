@@ -1,5 +1,6 @@
 package coffer.http.auth;
 
+import coffer.cache.Caches;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.leniency.Leniency;
@@ -9,12 +10,11 @@ import coffer.store.encryption.ObjectEncryption;
 import coffer.store.identity.Identities;
 import coffer.store.session.Revocations;
 import coffer.store.session.Session;
+import com.github.benmanes.caffeine.cache.Cache;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -31,7 +31,7 @@ public final class SessionTickets {
   /** Maximum length of a token. */
   public static final int TOKEN_CHARS_MAX = 8192;
 
-  private static final int OPENED_MAX = 1024;
+  private static final int OPENED_HEAP_DIVISOR = 512;
 
   private final TokenSeal seal;
   private final TokenSeal temporarySeal;
@@ -41,15 +41,10 @@ public final class SessionTickets {
   private final Supplier<Revocations> revocations;
 
   /** A cache of tickets by token, because clients send the same token with every request. */
-  private final Map<String, SessionTicket> opened =
-      new LinkedHashMap<>(64, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, SessionTicket> eldest) {
-          return size() > OPENED_MAX;
-        }
-      };
+  private final Cache<String, SessionTicket> opened =
+      Caches.<String, SessionTicket>ofHeap(
+              OPENED_HEAP_DIVISOR, (token, _) -> 400 + 2L * token.length())
+          .build();
 
   /** Tickets of sessions that nobody can end. */
   public SessionTickets(byte[] key, SecureRandom random, Clock clock) {
@@ -173,17 +168,7 @@ public final class SessionTickets {
     if (token.length() > TOKEN_CHARS_MAX) {
       throw unreadable();
     }
-    synchronized (opened) {
-      var known = opened.get(token);
-      if (known != null) {
-        return known;
-      }
-    }
-    var ticket = unsealed(token);
-    synchronized (opened) {
-      opened.put(token, ticket);
-    }
-    return ticket;
+    return opened.get(token, this::unsealed);
   }
 
   private SessionTicket unsealed(String token) {

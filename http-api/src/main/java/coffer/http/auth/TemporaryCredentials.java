@@ -1,16 +1,17 @@
 package coffer.http.auth;
 
+import coffer.cache.Caches;
+import coffer.kms.ring.DecodedRows;
 import coffer.kms.ring.RowCodec;
 import coffer.store.identity.IssuingKey;
 import coffer.store.identity.TemporaryTicket;
+import com.github.benmanes.caffeine.cache.Cache;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Clock;
 import java.util.Base64;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
@@ -26,7 +27,7 @@ public final class TemporaryCredentials {
 
   private static final int TOKEN_CHARS_MAX = 4096;
   private static final int UNPACKED_BYTES_MAX = 64 * 1024;
-  private static final int OPENED_MAX = 4096;
+  private static final int OPENED_HEAP_DIVISOR = 256;
   private static final int CODE_AT = 15;
   private static final int CODE_CHARS = 5;
   private static final String REFERENCE = "sts:";
@@ -36,15 +37,10 @@ public final class TemporaryCredentials {
   private final Clock clock;
 
   /** A cache of tickets by token, because clients send the same token with every request. */
-  private final Map<String, Opened> opened =
-      new LinkedHashMap<>(64, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Opened> eldest) {
-          return size() > OPENED_MAX;
-        }
-      };
+  private final Cache<String, Opened> opened =
+      Caches.<String, Opened>ofHeap(
+              OPENED_HEAP_DIVISOR, (token, of) -> 2L * token.length() + bytes(of.ticket()))
+          .build();
 
   /**
    * The content of a token.
@@ -106,22 +102,21 @@ public final class TemporaryCredentials {
     if (token.length() > TOKEN_CHARS_MAX) {
       return Optional.empty();
     }
-    synchronized (opened) {
-      var known = opened.get(token);
-      if (known != null) {
-        return Optional.of(known);
-      }
+    var known = opened.getIfPresent(token);
+    if (known != null) {
+      return Optional.of(known);
     }
     var found =
         seal.open(token)
             .flatMap(
                 packed -> unpacked(packed).map(ticket -> new Opened(ticket, reference(packed))));
-    if (found.isPresent()) {
-      synchronized (opened) {
-        opened.put(token, found.get());
-      }
-    }
+    found.ifPresent(content -> opened.put(token, content));
     return found;
+  }
+
+  /** A ticket can be much larger than its token, which is deflated. */
+  private static long bytes(TemporaryTicket ticket) {
+    return DecodedRows.bytes(CODEC.encode(ticket));
   }
 
   /** The access key that a caller signs with, or that its temporary credentials end with. */

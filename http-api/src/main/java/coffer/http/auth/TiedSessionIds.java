@@ -1,10 +1,10 @@
 package coffer.http.auth;
 
+import coffer.cache.Caches;
 import coffer.policy.Principal;
 import coffer.store.identity.Identities;
 import coffer.store.identity.Identities.AccessKey;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import com.github.benmanes.caffeine.cache.Cache;
 
 /**
  * The access key IDs that tie sessions to the access key that created them. The ticket has no room
@@ -22,14 +22,26 @@ final class TiedSessionIds {
   private static final char OF_ROOT = '0';
   private static final char OF_USER = '8';
   private static final int CODE_CHARS = 6;
-  private static final int KNOWN_MAX = 10_000;
+  private static final int KNOWN_HEAP_DIVISOR = 512;
 
   private final TokenSeal seal;
 
   /**
    * The keys by the IDs of their sessions, so that only a session's first request computes codes.
    */
-  private final Map<String, AccessKey> known = new ConcurrentHashMap<>();
+  private final Cache<String, Tie> known =
+      Caches.<String, Tie>ofHeap(
+              KNOWN_HEAP_DIVISOR,
+              (_, tie) -> 128L + tie.accessKeyId().length() + tie.secret().length())
+          .build();
+
+  /** An access key without its principal, whose policies the cache would keep alive. */
+  private record Tie(String accessKeyId, String secret, long generation) {
+    @Override
+    public String toString() {
+      return "Tie[" + accessKeyId + "]";
+    }
+  }
 
   TiedSessionIds(TokenSeal seal) {
     this.seal = seal;
@@ -40,7 +52,7 @@ final class TiedSessionIds {
     if (id.indexOf(OF_ROOT) != MARK_AT && id.indexOf(OF_USER) != MARK_AT) {
       return true;
     }
-    var was = known.get(id);
+    var was = known.getIfPresent(id);
     return was == null
         ? identities.hasKey(creator, key -> recognizes(id, key))
         : identities
@@ -54,10 +66,7 @@ final class TiedSessionIds {
     if (!id(id, key).equals(id)) {
       return false;
     }
-    if (known.size() >= KNOWN_MAX) {
-      known.clear();
-    }
-    known.put(id, key);
+    known.put(id, new Tie(key.accessKeyId(), key.secret(), key.generation()));
     return true;
   }
 

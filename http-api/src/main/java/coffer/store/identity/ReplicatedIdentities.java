@@ -1,5 +1,6 @@
 package coffer.store.identity;
 
+import coffer.cache.Caches;
 import coffer.iam.operation.IamService;
 import coffer.iam.record.Account;
 import coffer.iam.record.Identity;
@@ -8,10 +9,10 @@ import coffer.kms.ring.Stored;
 import coffer.policy.Principal;
 import coffer.store.Failure;
 import coffer.store.StoreException;
+import com.github.benmanes.caffeine.cache.Cache;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -20,15 +21,27 @@ import java.util.function.Supplier;
  * each change of the directory, not for each request. Thread-safe.
  */
 public final class ReplicatedIdentities implements Identities {
-  private static final int KNOWN_MAX = 100_000;
+  private static final int HEAP_DIVISOR = 128;
 
   private final Identities configured;
   private final IamService iam;
   private final KeyUses uses;
-  private final ConcurrentHashMap<String, Known<KnownKey>> keys = new ConcurrentHashMap<>();
-  private final ConcurrentHashMap<String, Known<Principal>> principals = new ConcurrentHashMap<>();
-  private final ConcurrentHashMap<String, Known<Principal>> holders = new ConcurrentHashMap<>();
-  private final ConcurrentHashMap<String, Known<Principal>> sessions = new ConcurrentHashMap<>();
+  private final Cache<String, Known<KnownKey>> keys =
+      Caches.<String, Known<KnownKey>>ofHeap(
+              HEAP_DIVISOR, (_, known) -> known.value().key().principal().bytes())
+          .build();
+  private final Cache<Name, Known<Principal>> principals =
+      Caches.<Name, Known<Principal>>ofHeap(HEAP_DIVISOR, (_, known) -> known.value().bytes())
+          .build();
+
+  /** The ways in which a principal is asked for. */
+  private enum By {
+    ARN,
+    STORED_NAME,
+    SESSION
+  }
+
+  private record Name(By by, String id) {}
 
   /** An access key or a principal as of a revision of the directory. */
   private record Known<T>(long revision, T value) {}
@@ -46,7 +59,7 @@ public final class ReplicatedIdentities implements Identities {
 
   @Override
   public Optional<AccessKey> accessKey(String accessKeyId) {
-    var found = keys.get(accessKeyId);
+    var found = keys.getIfPresent(accessKeyId);
     long revision = iam.directory().revision();
     if (found != null && found.revision() == revision) {
       return unexpired(found.value());
@@ -56,7 +69,7 @@ public final class ReplicatedIdentities implements Identities {
             .accessKey(accessKeyId)
             .map(one -> new KnownKey(bound(one), Optional.empty()))
             .or(() -> stored(accessKeyId).map(this::withExpiration));
-    key.ifPresent(one -> remember(keys, accessKeyId, new Known<>(revision, one)));
+    key.ifPresent(one -> keys.put(accessKeyId, new Known<>(revision, one)));
     return key.flatMap(this::unexpired);
   }
 
@@ -79,7 +92,7 @@ public final class ReplicatedIdentities implements Identities {
   private Optional<AccessKey> stored(String accessKeyId) {
     var key = iam.directory().accessKey(accessKeyId).map(Stored::value);
     if (key.isEmpty()) {
-      keys.remove(accessKeyId);
+      keys.invalidate(accessKeyId);
       if (!iam.directory().complete()) {
         throw new StoreException(Failure.UNAVAILABLE);
       }
@@ -123,18 +136,10 @@ public final class ReplicatedIdentities implements Identities {
             .filter(root -> root.arn().equals(arn));
   }
 
-  private static <T> void remember(
-      ConcurrentHashMap<String, Known<T>> known, String id, Known<T> found) {
-    if (known.size() >= KNOWN_MAX) {
-      known.clear();
-    }
-    known.put(id, found);
-  }
-
   @Override
   public Optional<Principal> principal(String arn) {
     return current(
-        principals,
+        By.ARN,
         arn,
         () ->
             configured
@@ -147,7 +152,7 @@ public final class ReplicatedIdentities implements Identities {
   @Override
   public Optional<Principal> holder(String storedName) {
     return current(
-        holders,
+        By.STORED_NAME,
         storedName,
         () ->
             principal(iam.directory().binding().shown(storedName))
@@ -173,17 +178,15 @@ public final class ReplicatedIdentities implements Identities {
   }
 
   /** A principal as it was put together before, or anew after a change of the directory. */
-  private Optional<Principal> current(
-      ConcurrentHashMap<String, Known<Principal>> known,
-      String id,
-      Supplier<Optional<Principal>> assembled) {
-    var found = known.get(id);
+  private Optional<Principal> current(By by, String id, Supplier<Optional<Principal>> assembled) {
+    var name = new Name(by, id);
+    var found = principals.getIfPresent(name);
     long revision = iam.directory().revision();
     if (found != null && found.revision() == revision) {
       return Optional.of(found.value());
     }
     var principal = assembled.get();
-    principal.ifPresent(one -> remember(known, id, new Known<>(revision, one)));
+    principal.ifPresent(one -> principals.put(name, new Known<>(revision, one)));
     return principal;
   }
 
@@ -203,7 +206,7 @@ public final class ReplicatedIdentities implements Identities {
       return Optional.empty();
     }
     return current(
-        sessions, ticket.accessKeyId(), () -> assembled(ticket).map(iam.principals()::bound));
+        By.SESSION, ticket.accessKeyId(), () -> assembled(ticket).map(iam.principals()::bound));
   }
 
   private Optional<Principal> assembled(TemporaryTicket ticket) {

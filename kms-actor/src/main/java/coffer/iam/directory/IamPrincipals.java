@@ -1,5 +1,6 @@
 package coffer.iam.directory;
 
+import coffer.cache.Caches;
 import coffer.iam.record.AccessKey;
 import coffer.iam.record.Identity;
 import coffer.iam.record.Identity.Kind;
@@ -9,6 +10,7 @@ import coffer.policy.PolicySyntaxException;
 import coffer.policy.PolicyType;
 import coffer.policy.Principal;
 import coffer.policy.Principal.Ceiling;
+import com.github.benmanes.caffeine.cache.Cache;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,6 +22,8 @@ import java.util.Optional;
  * its groups, and its permissions boundary. Thread-safe.
  */
 public final class IamPrincipals {
+  private static final int HELD_HEAP_DIVISOR = 64;
+
   /** Stands for a policy that this release cannot read: its Deny statements are unknown. */
   private static final PolicyDocument NOTHING =
       PolicyDocument.parse(
@@ -27,6 +31,15 @@ public final class IamPrincipals {
 
   private final IamDirectory directory;
   private final ParsedDocuments<PolicyDocument> parsed = ParsedDocuments.policies();
+
+  /**
+   * The policies that a principal still holds. An identity can have more than the cache of
+   * documents keeps, and its concurrent requests must not each have their own copy.
+   */
+  private final Cache<String, PolicyDocument> held =
+      Caches.<String, PolicyDocument>ofHeap(HELD_HEAP_DIVISOR, (json, _) -> json.length())
+          .weakValues()
+          .build();
 
   public IamPrincipals(IamDirectory directory) {
     this.directory = directory;
@@ -118,7 +131,7 @@ public final class IamPrincipals {
   /** Compiles a stored policy, or finds it compiled. */
   public PolicyDocument parsed(String json) {
     try {
-      return parsed.of(json);
+      return held.get(json, parsed::of);
     } catch (PolicySyntaxException unreadable) {
       return NOTHING;
     }

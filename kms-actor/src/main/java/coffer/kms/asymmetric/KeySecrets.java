@@ -1,11 +1,11 @@
 package coffer.kms.asymmetric;
 
+import coffer.cache.Caches;
 import coffer.kms.ring.KeyRecord;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Scheduler;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
@@ -14,18 +14,30 @@ import java.util.function.Function;
  * signature. Thread-safe.
  */
 public final class KeySecrets {
-  /** Maximum number of cached keys of either kind; the largest, of ML-DSA, have 20 KB. */
-  private static final int KEYS_MAX = 1_000;
+  private static final int SIGNING_HEAP_DIVISOR = 128;
+  private static final long PUBLIC_BYTES_MAX = 512 * 1024;
 
+  /** The largest keys, those of ML-DSA. */
+  private static final int LATTICE_KEY_BYTES = 20_000;
+
+  private static final int KEY_BYTES = 4000;
   private static final Duration OPEN_MAX = Duration.ofMinutes(5);
 
   private final Opener opener;
 
-  /** The open signing keys by the ID of the key material. Cleared when it is full. */
-  private final ConcurrentHashMap<String, SigningKey> signingKeys = new ConcurrentHashMap<>();
+  /** The open signing keys by the ID of the key material. They go in time, also if nobody asks. */
+  private final Cache<String, Open> signingKeys =
+      Caches.<String, Open>ofHeap(SIGNING_HEAP_DIVISOR, (_, open) -> open.bytes())
+          .expireAfterWrite(OPEN_MAX)
+          .scheduler(Scheduler.systemScheduler())
+          .build();
 
-  /** SubjectPublicKeyInfo by the ID of the key material. Cleared when it is full. */
-  private final ConcurrentHashMap<String, byte[]> publicKeys = new ConcurrentHashMap<>();
+  /** SubjectPublicKeyInfo by the ID of the key material. */
+  private final Cache<String, byte[]> publicKeys =
+      Caches.<String, byte[]>ofBytes(PUBLIC_BYTES_MAX, (id, der) -> id.length() + (long) der.length)
+          .build();
+
+  private record Open(SigningKey key, int bytes) {}
 
   /** The decryption of a key's current material, which the caller clears. */
   public interface Opener {
@@ -53,20 +65,19 @@ public final class KeySecrets {
   /** Returns the private key of an asymmetric key. */
   public SigningKey signingKey(KeyRecord key) {
     var id = key.current().id();
-    var known = signingKeys.get(id);
-    if (known != null && known.isCurrent()) {
-      return known;
+    var known = signingKeys.getIfPresent(id);
+    if (known != null && known.key().isCurrent()) {
+      return known.key();
     }
     var opened = use(key, SigningKey::of);
-    put(signingKeys, id, opened);
-    CompletableFuture.delayedExecutor(OPEN_MAX.toSeconds(), TimeUnit.SECONDS)
-        .execute(() -> signingKeys.remove(id, opened));
+    boolean lattice = key.spec().name().startsWith("ML_DSA");
+    signingKeys.put(id, new Open(opened, lattice ? LATTICE_KEY_BYTES : KEY_BYTES));
     return opened;
   }
 
   /** Whether {@link #signingKey} returns at once. */
   public boolean isOpen(KeyRecord key) {
-    return signingKeys.containsKey(key.current().id());
+    return signingKeys.asMap().containsKey(key.current().id());
   }
 
   /**
@@ -76,24 +87,17 @@ public final class KeySecrets {
    */
   public byte[] publicKey(KeyRecord key) {
     var id = key.current().id();
-    var known = publicKeys.get(id);
+    var known = publicKeys.getIfPresent(id);
     if (known != null) {
       return known;
     }
     var derived = use(key, PublicKeys::of);
-    put(publicKeys, id, derived);
+    publicKeys.put(id, derived);
     return derived;
   }
 
   /** Whether {@link #publicKey} returns at once. */
   public boolean isPublicKeyKnown(KeyRecord key) {
-    return publicKeys.containsKey(key.current().id());
-  }
-
-  private static <T> void put(ConcurrentHashMap<String, T> keys, String id, T key) {
-    if (keys.size() >= KEYS_MAX) {
-      keys.clear();
-    }
-    keys.put(id, key);
+    return publicKeys.asMap().containsKey(key.current().id());
   }
 }

@@ -33,6 +33,11 @@ record ProviderKeys(List<JWK> keys) {
     return new ProviderKeys(Stream.of(set).flatMap(ProviderKeys::usable).limit(KEYS_MAX).toList());
   }
 
+  /** An estimate of their memory. */
+  long bytes() {
+    return keys.stream().mapToLong(key -> 512 + 3L * key.toJSONString().length()).sum();
+  }
+
   private static Stream<JWK> usable(Map<String, Object> json) {
     try {
       return Stream.of(JWK.parse(json)).filter(ProviderKeys::isStrong);

@@ -1,30 +1,25 @@
 package coffer.http.auth.sigv4;
 
+import coffer.cache.Caches;
+import com.github.benmanes.caffeine.cache.Cache;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Base64;
-import java.util.LinkedHashMap;
-import java.util.Map;
 
 /**
  * The derivation of signing keys: HMAC over date, region, service and {@code aws4_request}, keyed
- * by the secret access key. The 1,024 most recently used keys are cached, because a client uses the
- * same key all day. The cache key is an HMAC under a random key of this process, so that the cache
- * contains no secret access keys and a changed secret is a cache miss.
+ * by the secret access key. Keys are cached, because a client uses the same key all day. The cache
+ * key is an HMAC under a random key of this process, so that the cache contains no secret access
+ * keys and a changed secret is a cache miss.
  */
 public final class SigningKey {
-  private static final int CACHED_MAX = 1_024;
+  private static final long CACHED_BYTES_MAX = 512 * 1024;
 
   private final byte[] lookupKey = new byte[32];
-  private final Map<String, byte[]> cached =
-      new LinkedHashMap<>(64, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, byte[]> eldest) {
-          return size() > CACHED_MAX;
-        }
-      };
+  private final Cache<String, byte[]> cached =
+      Caches.<String, byte[]>ofBytes(
+              CACHED_BYTES_MAX, (lookup, key) -> lookup.length() + (long) key.length)
+          .build();
 
   public SigningKey() {
     new SecureRandom().nextBytes(lookupKey);
@@ -34,17 +29,7 @@ public final class SigningKey {
   public byte[] of(String secret, String date, String region, String service) {
     var name = String.join("\n", date, region, service, secret);
     var lookup = Base64.getEncoder().encodeToString(Crypto.hmac(lookupKey, name));
-    synchronized (cached) {
-      var found = cached.get(lookup);
-      if (found != null) {
-        return found;
-      }
-    }
-    var derived = derive(secret, date, region, service);
-    synchronized (cached) {
-      cached.put(lookup, derived);
-    }
-    return derived;
+    return cached.get(lookup, _ -> derive(secret, date, region, service));
   }
 
   /** Derives a key without the cache; for clients and tests. */
