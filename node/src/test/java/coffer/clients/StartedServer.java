@@ -129,13 +129,16 @@ final class StartedServer implements AutoCloseable {
 
   /** With a second account, whose configuration file goes into the folder. */
   static StartedServer embeddedWithGuest(Path folder) throws Exception {
+    return embedded("--config", settingsWithGuest(folder).toString());
+  }
+
+  static Path settingsWithGuest(Path folder) throws IOException {
     var guest =
         """
         accounts = [{ id = "111111111111", keys = [{ access-key-id = AKIDGUEST, secret-access-key = "%s" }] }]
         """
             .formatted(SECRET);
-    var settings = Files.writeString(folder.resolve("coffer.conf"), guest);
-    return embedded("--config", settings.toString());
+    return Files.writeString(folder.resolve("coffer.conf"), guest);
   }
 
   static StartedServer embeddedIn(Path data, String... arguments) throws Exception {

@@ -1,0 +1,119 @@
+"""What a test sees of the node beside its answers: its CPU time, and how another account is served."""
+
+import contextlib
+import functools
+import http.client
+import multiprocessing
+import os
+import pathlib
+import threading
+import time
+
+from botocore.auth import S3SigV4Auth
+from botocore.awsrequest import AWSRequest
+from model_walk.api import CONNECTION, ENDPOINT, GUEST, REGION, s3
+
+CONNECTION.timeout = 120
+FORK = multiprocessing.get_context("fork")
+
+
+@functools.cache
+def clocks():
+    """The files with the times of the process and of its compilers, which work whenever they like."""
+    process = pathlib.Path("/proc", os.environ["COFFER_PID"])
+    compilers = {}
+    for task in process.glob("task/*"):
+        with contextlib.suppress(OSError):
+            compilers |= {task / "stat": 0} if "Compiler" in (task / "comm").read_text() else {}
+    return process / "stat", compilers
+
+
+def cpu_seconds():
+    def seconds(file):
+        return sum(map(int, file.read_text().rpartition(")")[2].split()[11:13])) / os.sysconf("SC_CLK_TCK")
+
+    process, compilers = clocks()
+    for file in compilers:
+        # A compiler that has ended keeps its last time.
+        with contextlib.suppress(OSError):
+            compilers[file] = seconds(file)
+    return seconds(process) - sum(compilers.values())
+
+
+@functools.cache
+def neighbours_object():
+    for operation, members in [("CreateBucket", {}), ("PutObject", {"Key": "small", "Body": b"n" * 4096})]:
+        assert s3.call(operation, {"Bucket": "neighbour", **members}, GUEST).code is None
+    return "/neighbour/small"
+
+
+class Neighbour(threading.Thread):
+    """Another account, which reads a small object during a with block, and once more at its end."""
+
+    def __init__(self, pause, path=None):
+        super().__init__()
+        self.pause, self.path, self.ending = pause, path or neighbours_object(), threading.Event()
+        self.seconds, self.failures = [], []
+
+    def __enter__(self):
+        self.start()
+        return self
+
+    def __exit__(self, *failure):
+        self.ending.set()
+        self.join()
+
+    def run(self):
+        request = AWSRequest("GET", ENDPOINT + self.path)
+        S3SigV4Auth(GUEST, "s3", REGION).add_auth(request)
+        with contextlib.closing(http.client.HTTPConnection(CONNECTION.host, CONNECTION.port, timeout=60)) as connection:
+            last = False
+            while not last and not self.failures:
+                last = self.ending.wait(self.pause)
+                self.read(connection, dict(request.headers))
+
+    def read(self, connection, headers):
+        began = time.perf_counter()
+        try:
+            connection.request("GET", self.path, headers=headers)
+            response = connection.getresponse()
+            body = response.read()
+            self.failures += [] if response.status == 200 else [f"{response.status} {body[:200]!r}"]
+        except (OSError, http.client.HTTPException) as failure:
+            self.failures.append(repr(failure))
+        self.seconds.append(time.perf_counter() - began)
+
+    @property
+    def p99(self):
+        return sorted(self.seconds)[len(self.seconds) * 99 // 100]
+
+
+@contextlib.contextmanager
+def senders(count, send, again):
+    """Processes that send a request once, or again and again until the with block ends. Yields their statuses, complete at its end."""
+    ending, statuses, pipes = FORK.Event(), [], [FORK.Pipe(duplex=False) for _ in range(count)]
+
+    def run(pipe):
+        CONNECTION.close()
+        # Signing megabytes must not take the CPU from the node or the neighbour.
+        os.nice(19 if again else 0)
+        seen = [send().status]
+        while again and not ending.is_set():
+            seen.append(send().status)
+        pipe.send(seen)
+
+    processes = [FORK.Process(target=run, args=[writer]) for _, writer in pipes]
+    for process, (_, writer) in zip(processes, pipes, strict=True):
+        process.start()
+        writer.close()
+    try:
+        yield statuses
+    finally:
+        ending.set()
+        for process, (reader, _) in zip(processes, pipes, strict=True):
+            with reader:
+                try:
+                    statuses += reader.recv()
+                except EOFError:
+                    statuses.append(None)
+            process.join()
