@@ -6,6 +6,7 @@ import coffer.iam.operation.IamService;
 import coffer.iam.record.Identity;
 import coffer.policy.AccessRequest;
 import coffer.policy.Grantee;
+import coffer.policy.ParsedDocuments;
 import coffer.policy.PolicyDocument;
 import coffer.policy.PolicyEvaluator;
 import coffer.policy.PolicySyntaxException;
@@ -18,6 +19,8 @@ import java.util.Optional;
  * that a denial does not tell which roles an account has.
  */
 record TrustedRole(String arn, String account, Optional<Identity> identity) {
+  private static final ParsedDocuments<PolicyDocument> POLICIES =
+      new ParsedDocuments<>(PolicyDocument::parseTrust);
 
   /**
    * @throws IamException ValidationError if the ARN is not one of a role
@@ -41,7 +44,7 @@ record TrustedRole(String arn, String account, Optional<Identity> identity) {
 
   private static PolicyDocument trust(String json) {
     try {
-      return PolicyDocument.parseTrust(json);
+      return POLICIES.of(json);
     } catch (PolicySyntaxException ofLaterRelease) {
       throw new IamException(
           Code.MalformedPolicyDocument, "This node cannot read the trust policy of the role.");

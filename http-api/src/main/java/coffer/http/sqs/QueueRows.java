@@ -3,6 +3,7 @@ package coffer.http.sqs;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.store.event.Queue;
+import coffer.store.event.Targets;
 import coffer.store.event.Targets.Versioned;
 import coffer.store.event.queue.QueuePolicy;
 import coffer.store.event.queue.Queues;
@@ -63,7 +64,11 @@ record QueueRows(Queues queues) {
   }
 
   boolean store(Queue queue, long version) {
-    return queues.rows().store(queue, version).toCompletableFuture().join();
+    try {
+      return queues.rows().store(queue, version).toCompletableFuture().join();
+    } catch (Targets.QuotaExceeded full) {
+      throw new SqsException(SqsError.OverLimit, String.valueOf(full.getMessage()));
+    }
   }
 
   /** Repeats a conditional write that others have come before. */

@@ -1,6 +1,7 @@
 package coffer.store.event;
 
 import coffer.kms.ring.KeyRing;
+import coffer.kms.ring.RingQuota;
 import coffer.kms.ring.RowCodec;
 import java.util.List;
 import java.util.Optional;
@@ -11,11 +12,22 @@ public final class Targets<T extends Target> {
   /** A target with the version of its row, for a conditional change. */
   public record Versioned<T>(T target, long version) {}
 
+  /** The refusal of a queue for which its account has no memory left. */
+  public static final class QuotaExceeded extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    QuotaExceeded(String message) {
+      super(message, null, false, false);
+    }
+  }
+
   private final KeyRing ring;
+  private final RingQuota quota;
   private final RowCodec<T> codec;
 
   public Targets(KeyRing ring, Class<T> kind) {
     this.ring = ring;
+    this.quota = new RingQuota(ring, QuotaExceeded::new);
     this.codec = new RowCodec<>(kind);
   }
 
@@ -36,9 +48,10 @@ public final class Targets<T extends Target> {
    * Stores a target; false if its row has another version by now.
    *
    * @param version 0 for a new target
+   * @throws QuotaExceeded if the target is a queue, and grows
    */
   public CompletionStage<Boolean> store(T target, long version) {
-    return ring.write(
+    return quota.write(
         List.of(new KeyRing.Write(Target.ROWS + target.id(), version, codec.encode(target))));
   }
 

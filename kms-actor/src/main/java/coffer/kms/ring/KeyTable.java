@@ -2,6 +2,7 @@ package coffer.kms.ring;
 
 import coffer.kms.ring.KeyRing.Row;
 import coffer.kms.ring.KeyRing.Write;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -65,6 +66,17 @@ public final class KeyTable {
   /** The same for all accounts. */
   public List<Stored<KeyRecord>> allKeys() {
     return scan("");
+  }
+
+  /** The keys whose rotation, deletion or expiry of material may be due at a time. */
+  public List<Stored<KeyRecord>> keysDueAt(Instant now) {
+    var all = ring.contents().indexed(RowIndex.DEADLINES.of());
+    return keys.ofAll(all.before(RowIndex.time(now.toEpochMilli() + 1)));
+  }
+
+  /** The keys of all accounts that have a date of deletion. */
+  public List<Stored<KeyRecord>> keysPendingDeletion() {
+    return keys.ofAll(ring.contents().indexed(RowIndex.DELETIONS.of()).all());
   }
 
   /** The first keys of the account after an ID, sorted by ID. */

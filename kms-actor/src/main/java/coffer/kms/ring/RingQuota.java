@@ -79,14 +79,15 @@ public final class RingQuota {
     long allMax = ring.bytesMax();
     if (own > allMax / 2) {
       throw refusal.apply(
-          ("The KMS keys, IAM data and access points of account %s would take more than their quota"
-                  + " of %d bytes of memory. Delete some, or ask the operator for larger nodes.")
+          ("The keys, identities, access points and queues of account %s would take more than"
+                  + " their quota of %d bytes of memory. Delete some, or ask the operator for"
+                  + " larger nodes.")
               .formatted(account, allMax / 2));
     }
     if (all + pendingBytes > (own <= SMALL_BYTES ? allMax : allMax / 4 * 3)) {
       throw refusal.apply(
-          "The memory for the KMS keys, IAM data and access points of all accounts is used up."
-              + " Delete some, or ask the operator for larger nodes.");
+          "The memory for the keys, identities, access points and queues of all accounts is used"
+              + " up. Delete some, or ask the operator for larger nodes.");
     }
   }
 }

@@ -1,10 +1,12 @@
 package coffer.kms.ring;
 
+import coffer.kms.ring.KeyRecord.Rotation;
 import coffer.kms.ring.KeyRing.Row;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,11 +39,14 @@ record RowFacts(String account, Set<String> entries, long bytes) {
       @Nullable String name,
       @Nullable String retiringPrincipal,
       @Nullable String retiringServicePrincipal,
+      @Nullable Rotation rotation,
+      @Nullable Long deletionMillis,
+      @Nullable ExternalOrigin external,
       @Nullable Grants grants,
       @Nullable List<String> groups,
       @Nullable List<String> lastIds) {
     static final Fields NONE =
-        new Fields(null, null, null, null, null, null, null, null, null, null);
+        new Fields(null, null, null, null, null, null, null, null, null, null, null, null, null);
 
     static Fields of(Row row) {
       try {
@@ -57,8 +62,11 @@ record RowFacts(String account, Set<String> entries, long bytes) {
   static RowFacts of(Row row) {
     var parts = row.id().split("/", 4);
     var second = parts.length > 1 ? parts[1] : "";
+    var third = parts.length > 2 ? parts[2] : "";
     return switch (parts[0]) {
-      case "key", "key-v2", "access-point" -> of(row, second, Stream.empty()).withCompanion();
+      case "key", "key-v2" -> ofKey(row, second).withCompanion();
+      case "access-point" -> of(row, second, Stream.empty()).withCompanion();
+      case "target" -> of(row, second.equals("queue") ? third : "", Stream.empty());
       case "alias" ->
           of(
               row,
@@ -66,7 +74,7 @@ record RowFacts(String account, Set<String> entries, long bytes) {
               Stream.ofNullable(Fields.of(row).keyId())
                   .map(key -> RowIndex.ALIASES.of(second, key)));
       case "grant" -> ofGrant(row, second);
-      case "iam" -> ofIam(row, second, parts.length > 2 ? parts[2] : "");
+      case "iam" -> ofIam(row, second, third);
       case "iam-key" -> {
         var account = Objects.requireNonNullElse(Fields.of(row).account(), "");
         yield of(row, account, Stream.of(RowIndex.ACCESS_KEYS.of(account))).withCompanion();
@@ -79,6 +87,20 @@ record RowFacts(String account, Set<String> entries, long bytes) {
       }
       default -> of(row, "", Stream.empty());
     };
+  }
+
+  /** Imported material has a deadline for each import, so such keys are always looked at. */
+  private static RowFacts ofKey(Row row, String account) {
+    var key = Fields.of(row);
+    var rotation =
+        Stream.ofNullable(key.rotation()).filter(Rotation::enabled).map(Rotation::nextMillis);
+    var earliest =
+        key.external() != null
+            ? Optional.of(0L)
+            : Stream.concat(rotation, Stream.ofNullable(key.deletionMillis())).min(Long::compare);
+    var deadline = earliest.stream().map(millis -> RowIndex.DEADLINES.of() + RowIndex.time(millis));
+    var deletion = Stream.ofNullable(key.deletionMillis()).map(_ -> RowIndex.DELETIONS.of());
+    return of(row, account, Stream.concat(deadline, deletion));
   }
 
   private static RowFacts ofGrant(Row row, String account) {

@@ -1,11 +1,20 @@
 package coffer.kms.ring;
 
+import java.util.HexFormat;
+
 /**
  * The indexes by which rows of the key ring are found without reading others. Each node derives
  * them in memory, see {@link RowFacts}. Unless a constant says otherwise, a row's name in an index
  * is its ID.
  */
 public enum RowIndex {
+  /**
+   * The keys for which time brings work, under one term. A name begins with the earliest time of
+   * that work, see {@link #time}.
+   */
+  DEADLINES,
+  /** The keys that have a date of deletion, under one term. */
+  DELETIONS,
   /** Aliases by account and key ID. */
   ALIASES,
   /** Grants by their retiring principal. */
@@ -26,6 +35,11 @@ public enum RowIndex {
   RENAMED,
   /** The rows of ARNs by the unique ID of an earlier holder. */
   GIVEN_UP;
+
+  /** Milliseconds since 1970 as a name that sorts like them. */
+  static String time(long millis) {
+    return HexFormat.of().toHexDigits(Math.max(0, millis));
+  }
 
   /** The term to look for with {@link RingContents#indexed}. */
   public String of(String... values) {

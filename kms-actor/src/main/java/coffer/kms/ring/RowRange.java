@@ -47,6 +47,11 @@ public final class RowRange {
     return rows.range(from, end);
   }
 
+  /** The rows before a name. */
+  List<Row> before(String name) {
+    return rows.range(from, key(prefix + name));
+  }
+
   /**
    * The rows after a name, each found when it is needed.
    *

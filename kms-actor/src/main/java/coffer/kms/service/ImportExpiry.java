@@ -26,6 +26,7 @@ public final class ImportExpiry {
   public CompletionStage<Integer> deleteDue(Instant now) {
     return KeyDeadlines.destroyEach(
         kms,
+        now,
         key -> ImportedKeys.withoutExpired(key, now) != key,
         key ->
             key.materials().stream()

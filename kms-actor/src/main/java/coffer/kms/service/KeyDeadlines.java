@@ -43,7 +43,7 @@ public final class KeyDeadlines {
    * @return the number of rotated keys
    */
   public CompletionStage<Integer> rotateDue(Instant now) {
-    return forEach(kms, key -> rotationIsDue(key, now), key -> rotation(key, now));
+    return forEach(kms, now, key -> rotationIsDue(key, now), key -> rotation(key, now));
   }
 
   /**
@@ -54,7 +54,7 @@ public final class KeyDeadlines {
    * @return the number of deleted keys
    */
   public CompletionStage<Integer> deleteDue(Instant now) {
-    return destroyEach(kms, key -> deletionIsDue(key, now), _ -> true, this::deletion)
+    return destroyEach(kms, now, key -> deletionIsDue(key, now), _ -> true, this::deletion)
         .thenCompose(count -> removeGrantsWithoutKey().thenApply(removed -> count));
   }
 
@@ -116,12 +116,13 @@ public final class KeyDeadlines {
    */
   static CompletionStage<Integer> destroyEach(
       KmsEnvironment kms,
+      Instant now,
       Predicate<KeyRecord> due,
       Predicate<KeyRecord> destroys,
       Function<Stored<KeyRecord>, List<Write>> work) {
     CompletionStage<Integer> done = CompletableFuture.completedFuture(0);
     var firstFailure = new AtomicReference<@Nullable KmsException>();
-    for (var candidate : kms.table().allKeys()) {
+    for (var candidate : kms.table().keysDueAt(now)) {
       if (!due.test(candidate.value())) {
         continue;
       }
@@ -170,9 +171,12 @@ public final class KeyDeadlines {
    * @return the number of changed keys
    */
   private static CompletionStage<Integer> forEach(
-      KmsEnvironment kms, Predicate<KeyRecord> due, Function<Stored<KeyRecord>, List<Write>> work) {
+      KmsEnvironment kms,
+      Instant now,
+      Predicate<KeyRecord> due,
+      Function<Stored<KeyRecord>, List<Write>> work) {
     CompletionStage<Integer> done = CompletableFuture.completedFuture(0);
-    for (var candidate : kms.table().allKeys()) {
+    for (var candidate : kms.table().keysDueAt(now)) {
       if (!due.test(candidate.value())) {
         continue;
       }

@@ -8,8 +8,11 @@ import coffer.kms.key.KmsException;
 import coffer.kms.key.KmsException.Code;
 import coffer.kms.key.Tag;
 import coffer.kms.ring.KeyRing.Write;
+import coffer.kms.ring.KeyTable;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
@@ -34,6 +37,24 @@ final class LargeKeyRingTest {
       assertEquals("alias/a", aliases.aliases().getFirst().aliasName());
       assertEquals(keyId == null, aliases.truncated());
     }
+  }
+
+  @Test
+  void scheduledWorkReadsOnlyTheKeysThatAreDue() {
+    kms.key();
+    var doomed = kms.key();
+    kms.scheduleDeletion(doomed);
+    var table = new KeyTable(kms.ring);
+    var end =
+        Instant.ofEpochMilli(
+            table.allKeys().stream()
+                .flatMap(key -> Stream.ofNullable(key.value().deletionMillis()))
+                .findFirst()
+                .orElseThrow());
+    assertEquals(table.keysDueAt(end).size(), table.keysPendingDeletion().size());
+    assertEquals(List.of(), table.keysDueAt(end.minusMillis(1)));
+    assertEquals(
+        List.of(doomed), table.keysDueAt(end).stream().map(key -> key.value().arn()).toList());
   }
 
   @Test

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.kms.ring.KeyRing.Write;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class RingQuotaTest {
   private static final int MIB = 1 << 20;
@@ -46,6 +48,23 @@ final class RingQuotaTest {
       fill("small" + account);
     }
     assertJustBelow(4 * MIB, ring.contents().bytes());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "key/%s/a",
+        "key-v2/%s/a",
+        "alias/%s/a",
+        "grant/%s/a/b",
+        "iam/%s/provider/a",
+        "iam-holders/arn:aws:iam::%s:user/a",
+        "access-point/%s/a",
+        "target/queue/%s/a"
+      })
+  void everyKindOfRowCountsForItsAccount(String id) {
+    quota.write(List.of(new Write(id.replace("%s", "first"), 0, new byte[10_000])));
+    assertTrue(ring.contents().bytes("first") > 10_000);
   }
 
   @Test

@@ -109,7 +109,7 @@ public final class AccessPoints {
 
   /** Fails with BucketHasAccessPointsAttached if the bucket has access points of any account. */
   public Bucket requireNone(Bucket bucket) {
-    if (decoded(POINTS).stream().anyMatch(point -> point.isFor(bucket))) {
+    if (decoded.ofAll(ring.scan(POINTS)).stream().anyMatch(point -> point.value().isFor(bucket))) {
       throw new S3Exception(S3Error.BucketHasAccessPointsAttached);
     }
     return bucket;
