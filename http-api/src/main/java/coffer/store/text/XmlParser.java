@@ -5,6 +5,7 @@ import static coffer.store.text.XmlSchema.malformed;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.MissingResourceException;
 import javax.xml.XMLConstants;
 import javax.xml.stream.Location;
 import javax.xml.stream.XMLInputFactory;
@@ -44,6 +45,9 @@ final class XmlParser {
       } finally {
         reader.close();
       }
+    } catch (MissingResourceException inDocumentType) {
+      // The JDK lacks the message for an invalid character in a document type that it skips.
+      throw malformed("it has a document type or an entity of its own");
     } catch (XMLStreamException broken) {
       throw malformed("it is not well-formed" + place(broken.getLocation()));
     }

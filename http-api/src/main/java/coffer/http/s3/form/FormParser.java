@@ -73,6 +73,7 @@ final class FormParser {
       parseFile(events);
     } else if (state == State.AFTER_FILE) {
       requireShort(rest.length);
+      requireBoundaryEnd();
     } else {
       requireShort(parsedBytes + rest.length);
     }
