@@ -28,7 +28,7 @@ final class SavedGroupsTest {
     return new Manifest(
         Manifest.versionOf(rotating),
         "b1",
-        "",
+        "2026-01-01T00:00:00Z",
         "c",
         "a",
         false,

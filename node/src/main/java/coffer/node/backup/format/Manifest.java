@@ -12,12 +12,16 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -292,7 +296,45 @@ public record Manifest(
               + VERSION_ENCRYPTED_ROTATING
               + ": use a later release");
     }
-    return new Sealed(JSON.readValue(lines[0], Manifest.class), codes[0], codes[1]);
+    var manifest = JSON.readValue(lines[0], Manifest.class);
+    if (!manifest.isWellFormed()) {
+      throw new IOException("the manifest of backup " + id + " is damaged");
+    }
+    return new Sealed(manifest, codes[0], codes[1]);
+  }
+
+  /**
+   * Whether it has the members that every release writes. The digest does not show that, and
+   * commands read all manifests of a place before they can verify a seal.
+   */
+  private boolean isWellFormed() {
+    if (!present(id, created, cluster, zone, rootKey, sealed) || !all(missing, _ -> true)) {
+      return false;
+    }
+    try {
+      Instant.parse(created);
+    } catch (DateTimeException noTime) {
+      return false;
+    }
+    return all(groups, group -> present(group.name) && all(group.files, Manifest::isNamed))
+        && (auditLogs == null
+            || all(auditLogs, log -> present(log.id) && all(log.pieces, Manifest::isNamed)))
+        && (allMissing == null || isNamed(allMissing))
+        && (savedKeys == null || all(savedKeys, _ -> true))
+        && !sealed.containsValue(null);
+  }
+
+  private static boolean isNamed(StoredFile file) {
+    return present(file.name, file.source, file.stored, file.sha256)
+        && (file.blobs == null || isNamed(file.blobs));
+  }
+
+  private static boolean present(@Nullable Object... members) {
+    return Arrays.stream(members).allMatch(Objects::nonNull);
+  }
+
+  private static <T> boolean all(@Nullable List<T> list, Predicate<T> wellFormed) {
+    return list != null && list.stream().allMatch(one -> one != null && wellFormed.test(one));
   }
 
   /**

@@ -105,12 +105,16 @@ final class SharedCodecs {
     if (keyArn.isPresent() != algorithm.usesKms()) {
       throw new CorruptRowException("a KMS key that does not match the algorithm");
     }
-    return new ObjectEncryption(
-        algorithm,
-        keyArn,
-        reader.flag(),
-        reader.strings(),
-        algorithm == SseAlgorithm.CUSTOMER ? Optional.of(reader.string()) : Optional.empty());
+    try {
+      return new ObjectEncryption(
+          algorithm,
+          keyArn,
+          reader.flag(),
+          reader.strings(),
+          algorithm == SseAlgorithm.CUSTOMER ? Optional.of(reader.string()) : Optional.empty());
+    } catch (IllegalArgumentException invalid) {
+      throw new CorruptRowException("an impossible encryption");
+    }
   }
 
   static void sealedKey(RowWriter writer, SealedKey key) {

@@ -60,7 +60,7 @@ final class BackupRootKeyTest {
         new Manifest(
             1,
             id,
-            "",
+            "2026-01-01T00:00:00Z",
             "c",
             "z",
             false,
