@@ -70,6 +70,7 @@
     <httpclient.version>5.6.4</httpclient.version>
     <jackson.version>2.23.1</jackson.version>
     <java.release>25</java.release>
+    <jazzer.version>0.30.0</jazzer.version>
     <jmh.version>1.37</jmh.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>

@@ -10,6 +10,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.security.DigestInputStream;
@@ -166,15 +167,11 @@ public final class PackDirectory {
           return damage;
         }
       }
-      try (var in = new DataInputStream(new BufferedInputStream(Files.newInputStream(copy)))) {
-        if (in.available() < Integer.BYTES || in.readInt() != MAGIC) {
-          return Optional.of(name + " in " + files.place() + " was written by a later release");
-        }
-        for (var id = in.readNBytes(16); id.length > 0; id = in.readNBytes(16)) {
-          visitor.visit(decode(HexFormat.of().formatHex(id), in));
-        }
+      try (var in = Files.newInputStream(copy)) {
+        return decode(in, visitor)
+            ? Optional.empty()
+            : Optional.of(name + " in " + files.place() + " was written by a later release");
       }
-      return Optional.empty();
     } finally {
       Files.deleteIfExists(copy);
     }
@@ -200,6 +197,18 @@ public final class PackDirectory {
     return name.equals(FOLDER + "/" + HexFormat.of().formatHex(digest.digest()))
         ? Optional.empty()
         : Optional.of(name + " in " + files.place() + " is damaged");
+  }
+
+  /** Visits the packs of a list; false if it is in another format. */
+  static boolean decode(InputStream list, Visitor<Pack> visitor) throws IOException {
+    var in = new DataInputStream(new BufferedInputStream(list));
+    if (in.available() < Integer.BYTES || in.readInt() != MAGIC) {
+      return false;
+    }
+    for (var id = in.readNBytes(16); id.length > 0; id = in.readNBytes(16)) {
+      visitor.visit(decode(HexFormat.of().formatHex(id), in));
+    }
+    return true;
   }
 
   private static Pack decode(String name, DataInputStream in) throws IOException {
