@@ -332,6 +332,10 @@ final class ConnectionRegistry {
       peer.abort();
     }
 
+    void reset(String reason) {
+      peer.reset(reason);
+    }
+
     /** Called when the connection has been closed. */
     void closed() {
       lost = true;

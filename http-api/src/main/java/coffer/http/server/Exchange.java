@@ -46,6 +46,7 @@ final class Exchange {
   static final int DRAINS_MAX = 16;
 
   private final Semaphore drains = new Semaphore(DRAINS_MAX);
+  private final LongAnswers longAnswers = LongAnswers.ofHeap();
   private final Materializer materializer;
   private final Requests requests;
   private final Duration responseTimeMax;
@@ -95,7 +96,9 @@ final class Exchange {
     var observed =
         listener.map(one -> new ObservedExchange(one, request, received.request(), entity));
     var scope = observed.map(ObservedExchange::scope).orElseGet(() -> new RequestScope(requestId));
+    var ended = new CompletableFuture<Long>();
     return withTimeout(RequestScope.call(scope, () -> answer(received)), entity)
+        .thenApply(response -> counted(received.request(), response, connection, ended))
         .exceptionally(
             failure -> RequestScope.call(scope, () -> refusal(received.request(), failure)))
         .thenCompose(
@@ -113,6 +116,7 @@ final class Exchange {
                   outgoing
                       .map(all -> all.add(request, rendered, isFeed(response)))
                       .orElseGet(() -> CompletableFuture.completedFuture(0L));
+              sent.thenAccept(ended::complete);
               // An error is no reason to keep the connection of a client that does not read.
               if (response.status() < 400) {
                 connection.keepUntil(sent);
@@ -124,6 +128,29 @@ final class Exchange {
                   ? rendered.addHeader(Connection.create("close"))
                   : rendered;
             });
+  }
+
+  /**
+   * Counts a long document until it has been sent; fails with SlowDown if there is no room. Objects
+   * have budgets of their own, and the operator's pages must work whatever tenants do.
+   */
+  private S3Response counted(
+      S3Request request,
+      S3Response response,
+      ConnectionRegistry.TrackedConnection connection,
+      CompletionStage<?> ended) {
+    if (response.content() instanceof S3Response.Whole(var bytes)
+        && bytes.length >= LongAnswers.BYTES_MIN
+        && !response.headers().containsKey("ETag")
+        && !request.rawPath().startsWith("/-/")) {
+      var held =
+          longAnswers
+              .hold(
+                  bytes.length, () -> connection.reset("its client does not read a long response"))
+              .orElseThrow(() -> new S3Exception(S3Error.SlowDown));
+      ended.thenRun(held::release);
+    }
+    return response;
   }
 
   /** Whether a response is a stream of events or lines, rather than a document that takes long. */
