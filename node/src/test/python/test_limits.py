@@ -7,7 +7,7 @@ import unittest
 from unittest import mock
 
 from effects.requests import Reply
-from limits import check, latency, of_requests, of_s3, pages
+from limits import check, latency, node, of_iam, of_requests, of_s3, pages
 from limits.check import Count, NoInput, Size, Tested
 from limits.table import TABLE
 
@@ -52,6 +52,20 @@ class Limits(Checked):
 
     def test_small_counts(self):
         self.hold((name, probe, limit) for name, probe, limit in probes(Count) if limit <= SHORT_COUNT_MAX)
+
+    def test_memory_of_an_account(self):
+        add = of_iam.memory()
+        with node.Neighbour(0.05) as neighbour:
+            refusal = next(reply for reply in map(add, range(1000)) if reply.status != 200)
+        self.assertRegex(refusal.body, "LimitExceeded.*" + check.MEMORY_QUOTA)
+        self.assertEqual([], neighbour.failures)
+
+    def test_long_answers_that_nobody_reads(self):
+        """Together they are longer than the heap."""
+        send = of_requests.overlong_keys(1_280_000)
+        with node.Neighbour(0.05) as neighbour, node.unread_answers():
+            statuses = {send().status for _ in range(26)}
+        self.assertEqual(([], {200}), (neighbour.failures, statuses - {503}))
 
 
 class LargeCounts(Checked):

@@ -16,6 +16,9 @@ from . import node, pages
 ACCEPTED_SECONDS_MAX = 15
 REFUSED_SECONDS_MAX = 3
 AT_ONCE = 8
+# A small node may refuse a count for lack of memory, but not so early.
+MEMORY_QUOTA = "bytes of memory"
+FIT_MIN = 5000
 # An input far above its limit may meet one of these first.
 OUTER = "MaxMessageLengthExceeded|RequestHeaderSectionTooLarge|request target has more|request (was|is) too large|more than 1000 param"
 
@@ -105,7 +108,10 @@ def count_problems(probe, limit):
     add = probe.make()
     for number in range(probe.present() + 1, limit + 1):
         if (reply := add(number)).status >= 300:
-            yield f"{number} gets {shown(reply)}"
+            if 400 <= reply.status < 500 and MEMORY_QUOTA in reply.body and number > FIT_MIN:
+                print(f"{probe.make.__name__}: {number - 1} of {limit} fit into the quota of memory.")
+            else:
+                yield f"{number} gets {shown(reply)}"
             return
     yield from answer_problems(limit + 1, lambda: add(limit + 1), probe.refusal, REFUSED_SECONDS_MAX)
 

@@ -8,6 +8,7 @@ import os
 import pathlib
 import threading
 import time
+from unittest import mock
 
 from botocore.auth import S3SigV4Auth
 from botocore.awsrequest import AWSRequest
@@ -86,6 +87,20 @@ class Neighbour(threading.Thread):
     @property
     def p99(self):
         return sorted(self.seconds)[len(self.seconds) * 99 // 100]
+
+
+@contextlib.contextmanager
+def unread_answers():
+    """In a with block, each request has a connection of its own, from which only the head of the answer is read."""
+    with contextlib.ExitStack() as connections:
+        def exchange(method, target, body, headers):
+            connection = http.client.HTTPConnection(CONNECTION.host, CONNECTION.port, timeout=CONNECTION.timeout)
+            connections.callback(connection.close)
+            connection.request(method, target, body, headers)
+            return {"status_code": connections.enter_context(connection.getresponse()).status, "headers": {}, "body": b""}
+
+        with mock.patch("model_walk.api.exchange", exchange):
+            yield
 
 
 @contextlib.contextmanager

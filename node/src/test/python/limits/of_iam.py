@@ -2,6 +2,7 @@
 
 import functools
 import itertools
+import math
 import re
 
 from botocore.credentials import Credentials
@@ -121,6 +122,52 @@ def group_policy(size):
 
 def role_policy(size):
     return inline("Role", size)
+
+
+def blank_policies(size):
+    user = new("User")
+    for number in range(4):
+        iam("PutUserPolicy", **user, PolicyName=f"n{number}", PolicyDocument=document(READING).ljust(32_000))
+    return call(iam, "PutUserPolicy", **user, PolicyName="last", PolicyDocument=document(READING).ljust(size - 4 * 32_000))
+
+
+def blank_policy(size):
+    return call(iam, "PutUserPolicy", **new("User"), PolicyName="only", PolicyDocument=document(READING).ljust(size))
+
+
+def memory():
+    """Adds policies that are nearly all white space."""
+    policy = document(READING).ljust(30_000)
+    return in_new_account("CreatePolicy", lambda name: {"PolicyName": name, "PolicyDocument": policy})
+
+
+def simulation(policies=None, actions=("s3:GetObject",), resources=("arn:aws:s3:::a/a",), key="aws:UserAgent", value="a"):
+    context = [{"ContextKeyName": key, "ContextKeyType": "string", "ContextKeyValues": [value]}]
+    return call(iam, "SimulateCustomPolicy", PolicyInputList=policies or [policy_of(6000, READING)], ActionNames=actions,
+                ResourceArns=resources, ContextEntries=context, MaxItems=1000)
+
+
+def simulated_policies(size):
+    count = size // 30_000 + 1
+    return simulation([policy_of((size + number) // count, READING) for number in range(count)])
+
+
+def simulated_value(size):
+    """The policy would repeat it 1,500 times."""
+    return simulation([document(allow("s3:GetObject", "arn:aws:s3:::a/" + "${aws:username}" * 1500))], key="aws:username", value="a" * size)
+
+
+def simulated_pairs(count):
+    actions = next(number for number in range(math.isqrt(count), 0, -1) if count % number == 0)
+    return simulation(actions=[f"s3:A{at}" for at in range(actions)], resources=[f"arn:aws:s3:::a/{at}" for at in range(count // actions)])
+
+
+def simulated_action(size):
+    return simulation(actions=["s3:".ljust(size, "A")])
+
+
+def simulated_resource(size):
+    return simulation(resources=["arn:aws:s3:::a/".ljust(size, "a")])
 
 
 def managed_policy(size):

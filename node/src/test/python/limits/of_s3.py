@@ -3,7 +3,7 @@
 import base64
 import functools
 
-from effects.requests import ROOT_ARN, allow, sqs
+from effects.requests import ROOT_ARN, allow, deny, document, sqs
 from model_walk.api import ACCOUNT, ENDPOINT, GUEST, add_site, s3, s3control
 from model_walk.walk import fresh
 
@@ -184,6 +184,25 @@ def bucket_policy(size):
     bucket = new_bucket()
     policy = policy_of(size, allow("s3:GetObject", f"arn:aws:s3:::{bucket}/*", Principal={"AWS": ROOT_ARN}))
     return call(s3, "PutBucketPolicy", Bucket=bucket, Policy=policy)
+
+
+def guarded(condition, headers):
+    """A GET that is allowed unless the condition holds."""
+    bucket = new_bucket()
+    s3("PutObject", Bucket=bucket, Key="k", Body=b"k", Tagging="a=" + "v" * 256)
+    objects = {"action": "s3:GetObject", "resource": f"arn:aws:s3:::{bucket}/*", "Principal": {"AWS": ROOT_ARN}}
+    s3("PutBucketPolicy", Bucket=bucket, Policy=document(allow(**objects), deny(**objects, Condition=condition)))
+    return signed("GET", f"/{bucket}/k", "", headers)
+
+
+def steps(count):
+    """Each place of the header is compared with 1,000 characters of the pattern."""
+    return guarded({"StringLike": {"aws:Referer": "*" + "a?" * 500 + "b*"}}, {"Referer": "a" * (1000 + count // 1000)})
+
+
+def variables(size):
+    text = "${s3:ExistingObjectTag/a}" * (size // 256) + "a" * (size % 256)
+    return guarded({"StringEquals": {"aws:UserAgent": text}}, {"User-Agent": "u"})
 
 
 def new_access_point():

@@ -9,6 +9,8 @@ HEAD = "RequestHeaderSectionTooLarge"
 QUOTA = "LimitExceeded"
 INVALID = "ValidationException"
 JSON = "SerializationException.*more than"
+WORK = "too much work"
+MEMORY = [Tested("test_memory_of_an_account"), Tested("largeAccountsLeaveRoomForSmallOnes")]
 NO_FILE = "absent"
 NO_ELEMENT = "Delete has no element"
 
@@ -68,6 +70,17 @@ USERS = {
     "Policy of a user in the configuration file": [NoInput("part of the configuration")],
     "Tags per resource or session": [Size(of_iam.user_tags, "50"), Size(of_iam.session_tags, "50")],
     "Session policies": [Size(of_iam.session_policy, "2048"), Size(of_iam.session_policy_arns, "10", number=1)],
+    "All inline policies of an identity, with white space": [Size(of_iam.blank_policies, "131072", far=2)],
+    "Any one policy, with white space": [Size(of_iam.blank_policy, "32768|131072")],
+    "Memory of an account's*": MEMORY,
+    "Work of the policies of one request": [Size(of_s3.steps, WORK, slack=100_000, far=7, heavy=True),
+                                            Tested("allEntriesOfDeleteObjectsShareABoundOfWork")],
+    "Text after policy variables are replaced": [Size(of_s3.variables, WORK, slack=256, far=3)],
+    "Input of a policy simulation": [Size(of_iam.simulated_policies, "262144 characters", far=2, heavy=True),
+                                     Size(of_iam.simulated_value, "65536 characters", number=1, far=8, heavy=True),
+                                     Size(of_iam.simulated_pairs, "InvalidInput", number=2, heavy=True)],
+    "Action and resource in a simulation": [Size(of_iam.simulated_action, "128"), Size(of_iam.simulated_resource, "2048", number=1)],
+    "Page of an IAM list or simulation": [NoInput("the size of an answer")],
     "Credentials from *": TIME,
 }
 
@@ -123,6 +136,7 @@ DOCUMENTS = {
 KMS = {
     "Keys and aliases per account": [Count(of_kms.keys, QUOTA), Count(of_kms.aliases, QUOTA)],
     "Message to sign, verify or authenticate": [Size(of_kms.message, INVALID)],
+    "Memory of an account's*": MEMORY,
     "Queued *": [NoInput("the length of a queue")],
     "Ciphertext for Decrypt": [Size(of_kms.ciphertext, INVALID, fails="InvalidCiphertextException")],
     "Data key, or output of GenerateRandom": [Size(of_kms.data_key, INVALID, number=1), Size(of_kms.random_bytes, INVALID, number=1)],
