@@ -47,6 +47,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
     subcommands = {
       CommandLine.HelpCommand.class,
       GrowthCommand.class,
+      AppendsCommand.class,
       ExpiryCommand.class,
       TenantsCommand.class,
       OverloadCommand.class,

@@ -63,7 +63,7 @@ public final class Body {
   }
 
   /** Returns a copy of a range. */
-  Body range(long from, long count) throws IOException {
+  public Body range(long from, long count) throws IOException {
     var bytes = ByteBuffer.allocate(Math.toIntExact(count));
     pieces(from, count, bytes::put);
     return of(bytes.array());

@@ -180,6 +180,13 @@ public final class Client implements AutoCloseable {
     call("PUT", key, "", whenWriting(), body, new ContentSink.Text());
   }
 
+  /** Appends to an object of a directory bucket, with a checksum as the SDKs send one. */
+  public void append(String key, long offset, Body body) throws IOException {
+    var headers = new HashMap<>(checksum(body));
+    headers.put("x-amz-write-offset-bytes", Long.toString(offset));
+    call("PUT", key, "", headers, body, new ContentSink.Text());
+  }
+
   /** Copies an object within the bucket. */
   public void copy(String source, String key) throws IOException {
     var text = new ContentSink.Text();
