@@ -20,9 +20,6 @@ final class PeerAnswers {
   private PeerAnswers() {}
 
   static FullHttpResponse whole(byte[] body) {
-    if (body.length > PeerCalls.BODY_BYTES_MAX) {
-      throw new IllegalStateException("answer too long: " + body.length + " bytes");
-    }
     return of(HttpResponseStatus.OK, body);
   }
 

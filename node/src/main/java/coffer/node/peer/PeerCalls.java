@@ -14,8 +14,14 @@ import java.util.function.IntFunction;
  */
 public interface PeerCalls {
 
-  /** Limit of the body of a call or an answer, in bytes; streams have no limit. */
+  /** Limit of the body of a call, in bytes. */
   int BODY_BYTES_MAX = 8 << 20;
+
+  /**
+   * Limit of an answer that is read into one array, which only protects the caller's heap. Whatever
+   * can be long is asked for in pages, or as a stream.
+   */
+  int ANSWER_BYTES_MAX = Math.clamp(Runtime.getRuntime().maxMemory() / 4, BODY_BYTES_MAX, 1 << 30);
 
   /** Those of a standalone node: they reach nobody. */
   PeerCalls NONE =

@@ -86,7 +86,7 @@ final class PeerExchange {
     try {
       var answering = before == null ? begin("POST", path, body) : follow(before, path, body);
       var head = head(answering);
-      if (head.length() < 0 || head.length() > PeerCalls.BODY_BYTES_MAX) {
+      if (head.length() < 0 || head.length() > PeerCalls.ANSWER_BYTES_MAX) {
         throw new IOException("the answer is too long");
       }
       var answer = answering.readBody(array.apply((int) head.length()));

@@ -19,7 +19,7 @@ public interface PeerHandler {
 
   /** The answer to a call. */
   sealed interface Answer {
-    /** 200 with a body of at most {@link PeerCalls#BODY_BYTES_MAX} bytes. */
+    /** 200 with a body that is in memory, see {@link PeerCalls#ANSWER_BYTES_MAX}. */
     record Whole(byte[] body) implements Answer {}
 
     /** 200 with a body of any length; {@code writer} may block on a thread of its own. */

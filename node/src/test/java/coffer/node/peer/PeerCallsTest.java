@@ -89,6 +89,15 @@ final class PeerCallsTest {
   }
 
   @Test
+  void answerMayBeLongerThanACall() {
+    var body = new byte[3 * PeerCalls.BODY_BYTES_MAX];
+    body[body.length - 1] = 1;
+    two.server().register("/long/", _ -> CompletableFuture.completedFuture(new Answer.Whole(body)));
+
+    assertArrayEquals(body, call("/long/", new byte[0], LONG));
+  }
+
+  @Test
   void answerIsReadIntoTheCallersArrayAndGoesBackToItsHandler() throws Exception {
     var body = new byte[1 << 20];
     Arrays.fill(body, (byte) 1);

@@ -56,7 +56,10 @@ public final class IndexCodec {
   private static final int DEPTH_MAX = 32;
   private static final int VERSION = 1;
 
-  /** Leaves room in a reply for the object's row and the lengths of its extents. */
+  /**
+   * Release 0.5.0 reads no longer reply. This leaves room in it for the object's row and the
+   * lengths of its extents.
+   */
   private static final int EXTENTS_BYTES_MAX = PeerCalls.BODY_BYTES_MAX - (64 << 10);
 
   private static final ObjectMapper MAPPER = mapper();
@@ -90,7 +93,11 @@ public final class IndexCodec {
 
   static byte[] encode(IndexCall call, Optional<CallId> id) {
     boolean whole = call instanceof IndexCall.Write write && write.needsDocuments();
-    return write(whole ? CALLS : CALLS_WITH_OUTLINES, new Sent(call, id.map(CallId::bytes)));
+    var bytes = write(whole ? CALLS : CALLS_WITH_OUTLINES, new Sent(call, id.map(CallId::bytes)));
+    if (bytes.length > PeerCalls.BODY_BYTES_MAX) {
+      throw new MalformedCallException("call too long: " + bytes.length + " bytes");
+    }
+    return bytes;
   }
 
   /**
@@ -110,7 +117,6 @@ public final class IndexCodec {
     return sent;
   }
 
-  /** Fails with {@link MalformedCallException} when the reply exceeds the size limit. */
   public static byte[] encode(IndexReply reply) {
     return write(REPLIES, reply);
   }
@@ -123,22 +129,14 @@ public final class IndexCodec {
   }
 
   private static byte[] write(ObjectWriter writer, Object value) {
-    byte[] bytes;
     try {
-      bytes = writer.writeValueAsBytes(value);
+      return writer.writeValueAsBytes(value);
     } catch (IOException e) {
       throw new IllegalStateException("cannot encode a call or reply", e);
     }
-    if (bytes.length > PeerCalls.BODY_BYTES_MAX) {
-      throw new MalformedCallException("call or reply too long: " + bytes.length + " bytes");
-    }
-    return bytes;
   }
 
   private static <T> T read(byte[] bytes, Class<T> type) {
-    if (bytes.length > PeerCalls.BODY_BYTES_MAX) {
-      throw new MalformedCallException("call or reply too long: " + bytes.length + " bytes");
-    }
     T value;
     try {
       value = MAPPER.readValue(bytes, type);

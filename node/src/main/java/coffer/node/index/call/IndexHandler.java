@@ -60,13 +60,8 @@ public final class IndexHandler implements PeerHandler {
         .handle((reply, failure) -> failure == null ? whole(reply) : failed(replica, failure));
   }
 
-  private Answer whole(IndexReply reply) {
-    try {
-      return new Answer.Whole(IndexCodec.encode(reply));
-    } catch (MalformedCallException tooLong) {
-      LOG.error("cannot send an index reply", tooLong);
-      return refused(new StoreException(Failure.INTERNAL));
-    }
+  static Answer whole(IndexReply reply) {
+    return new Answer.Whole(IndexCodec.encode(reply));
   }
 
   private Answer failed(GroupReplica replica, Throwable failure) {
@@ -82,7 +77,7 @@ public final class IndexHandler implements PeerHandler {
   }
 
   static Answer refused(StoreException refusal) {
-    return new Answer.Whole(IndexCodec.encode(IndexReply.Refused.of(refusal)));
+    return whole(IndexReply.Refused.of(refusal));
   }
 
   private Answer elsewhere(Optional<GroupReplica> replica) {
