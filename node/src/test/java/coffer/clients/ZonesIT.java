@@ -11,6 +11,7 @@ import coffer.node.console.LostZoneSteps;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -131,6 +132,40 @@ final class ZonesIT {
         Coffer.run("restore", "--from", place, "--data", data, "--bucket", saved, "--as", copy);
     assertTrue(restored.endsWith("exit 0"), restored);
     clients.forEach(client -> assertArrayEquals(large, get(client, copy, "dir/large")));
+  }
+
+  /** The records are in the index, and together longer than a call between nodes may be. */
+  @Test
+  void longLogIsReadThroughEveryZoneAlsoWhileItIsDeleted() throws Exception {
+    int size = 16_000;
+    var log = Bytes.of(7, 600 * size);
+    var bucket = create(clients.getFirst(), "logs", 1);
+    for (int at = 0; at < log.length; at += size) {
+      long offset = at;
+      clients
+          .getFirst()
+          .putObject(
+              b -> b.bucket(bucket).key("log").writeOffsetBytes(offset),
+              RequestBody.fromBytes(Arrays.copyOfRange(log, at, at + size)));
+    }
+
+    for (var client : clients) {
+      var range =
+          client.getObjectAsBytes(b -> b.bucket(bucket).key("log").range("bytes=3000000-3099999"));
+      assertArrayEquals(Arrays.copyOfRange(log, 3_000_000, 3_100_000), range.asByteArray());
+      var part = client.getObjectAsBytes(b -> b.bucket(bucket).key("log").partNumber(2));
+      assertArrayEquals(Arrays.copyOfRange(log, size, 2 * size), part.asByteArray());
+      assertEquals(600, part.response().partsCount());
+    }
+
+    var downloads =
+        clients.stream().map(client -> client.getObject(b -> b.bucket(bucket).key("log"))).toList();
+    clients.getFirst().deleteObject(b -> b.bucket(bucket).key("log"));
+    for (var download : downloads) {
+      try (download) {
+        assertArrayEquals(log, download.readAllBytes());
+      }
+    }
   }
 
   @Test

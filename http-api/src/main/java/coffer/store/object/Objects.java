@@ -4,9 +4,11 @@ import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.acl.Acl;
 import coffer.store.bucket.Bucket;
+import coffer.store.checksum.Checksum;
 import coffer.store.encryption.ObjectEncryption;
 import coffer.store.event.Origin;
 import coffer.store.lock.LockChange;
+import coffer.store.object.ObjectInfo.PartInfo;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -102,33 +104,75 @@ public interface Objects {
     return info(bucket, key, versionId);
   }
 
-  /** The metadata of a version. */
+  /**
+   * A part with its place in the object.
+   *
+   * @param from the offset of its first byte
+   */
+  record PlacedPart(long from, PartInfo info) {}
+
+  /** The metadata of a version. An object may have 10,000 parts, so these are read on demand. */
   interface Described {
-    /** Its checksums may be sealed. */
+    /** Its checksums may be sealed, and its parts may be left out. */
     ObjectInfo info();
 
-    /**
-     * Returns the metadata with open checksums for the parts that lie within {@code [from, from +
-     * length)}, and for the object if that is all of it. The caller must authorize showing them.
-     */
-    default CompletionStage<ObjectInfo> withChecksums(long from, long length, Requester requester) {
-      return CompletableFuture.completedFuture(info());
+    /** Zero for an object of a single PUT. */
+    default int partCount() {
+      return info().parts().size();
     }
-  }
 
-  /**
-   * Completes a result of {@link #info} or {@link #infoWithParts} so that its checksums can be
-   * opened. If they are sealed, the version is looked up again, and may be a later one.
-   */
-  default CompletionStage<Optional<Described>> describe(
-      Bucket bucket, Optional<String> versionId, Optional<ObjectInfo> found) {
-    return found.filter(ObjectInfo::hasSealedChecksums).isPresent()
-        ? find(bucket, found.get().key(), versionId).thenApply(again -> again.map(same -> same))
-        : CompletableFuture.completedFuture(found.map(info -> () -> info));
+    /** The part with this position, counted from 0 and less than {@link #partCount}. */
+    default CompletionStage<PlacedPart> part(int index) {
+      var parts = info().parts();
+      long from = parts.subList(0, index).stream().mapToLong(PartInfo::size).sum();
+      return CompletableFuture.completedFuture(new PlacedPart(from, parts.get(index)));
+    }
+
+    /** The part with this byte, of an object that has parts. */
+    default CompletionStage<PlacedPart> partAt(long offset) {
+      int index = 0;
+      for (long end = info().parts().getFirst().size(); end <= offset; ) {
+        end += info().parts().get(++index).size();
+      }
+      return part(index);
+    }
+
+    /** Lists the parts after a part number. Their checksums may be sealed. */
+    default CompletionStage<List<PartInfo>> parts(int afterNumber, int limit) {
+      return CompletableFuture.completedFuture(
+          info().parts().stream()
+              .filter(part -> part.number() > afterNumber)
+              .limit(limit)
+              .toList());
+    }
+
+    /** As {@link #parts}, with open checksums. The caller must authorize showing them. */
+    default CompletionStage<List<PartInfo>> openParts(
+        int afterNumber, int limit, Requester requester) {
+      return parts(afterNumber, limit);
+    }
+
+    /** The open checksum of the whole object. The caller must authorize showing it. */
+    default CompletionStage<Optional<Checksum>> openChecksum(Requester requester) {
+      return CompletableFuture.completedFuture(info().checksum());
+    }
+
+    /**
+     * The metadata with all parts, and all checksums open. The caller must authorize showing them.
+     */
+    default CompletionStage<ObjectInfo> withChecksums(Requester requester) {
+      return openChecksum(requester)
+          .thenCombine(openParts(0, Integer.MAX_VALUE, requester), info()::withChecksums);
+    }
   }
 
   /** A version of an object. */
   interface Handle extends Described {
+    /** The same version, whose {@link #info} has all its parts. */
+    default CompletionStage<Handle> withParts() {
+      return CompletableFuture.completedFuture(this);
+    }
+
     /**
      * Reads and decrypts the range {@code [from, from + length)}, which must be within the object.
      * Fails if a key is unusable.

@@ -5,6 +5,9 @@ import coffer.node.index.quota.Quotas;
 import coffer.node.index.record.Completion;
 import coffer.node.index.record.CompletionKeys;
 import coffer.node.index.record.Extent;
+import coffer.node.index.record.ExtentPage;
+import coffer.node.index.record.ExtentQuery;
+import coffer.node.index.record.FoundObject;
 import coffer.node.index.record.Garbage;
 import coffer.node.index.record.Judged;
 import coffer.node.index.record.NewKeys;
@@ -120,16 +123,28 @@ public interface ObjectIndex {
   CompletionStage<ObjectInfo> append(
       Bucket bucket, ObjectRecord draft, long offset, WriteCondition condition);
 
-  /** As {@link Objects#find}. */
+  /** As {@link Objects#find}, with all extents and their data. */
   CompletionStage<Optional<ObjectRecord>> find(
       Bucket bucket, String key, Optional<String> versionId);
 
   /** As {@link Objects#info}. */
   CompletionStage<Optional<ObjectInfo>> info(Bucket bucket, String key, Optional<String> versionId);
 
-  /** As {@link Objects#infoWithParts}. */
-  CompletionStage<Optional<ObjectInfo>> infoWithParts(
+  /**
+   * As {@link #find}, but with only the last extents of an object that has many. Needs feature
+   * level 6.
+   */
+  CompletionStage<Optional<FoundObject>> findPaged(
       Bucket bucket, String key, Optional<String> versionId);
+
+  /** Reads a page of a result of {@link #findPaged}, also for a while after its deletion. */
+  CompletionStage<ExtentPage> extents(ExtentQuery query);
+
+  /**
+   * As {@link #extents}, from the leader. If the object was deleted, the leader keeps its extents
+   * for another minute.
+   */
+  CompletionStage<ExtentPage> keepExtents(ExtentQuery query);
 
   /** As {@link Objects#delete}. */
   CompletionStage<Objects.Deletion> delete(

@@ -10,6 +10,9 @@ import coffer.node.index.quota.Quotas;
 import coffer.node.index.record.Completion;
 import coffer.node.index.record.CompletionKeys;
 import coffer.node.index.record.Extent;
+import coffer.node.index.record.ExtentPage;
+import coffer.node.index.record.ExtentQuery;
+import coffer.node.index.record.FoundObject;
 import coffer.node.index.record.Garbage;
 import coffer.node.index.record.Judged;
 import coffer.node.index.record.NewKeys;
@@ -20,6 +23,7 @@ import coffer.node.index.record.StreamKey;
 import coffer.node.index.record.StreamOwner;
 import coffer.node.index.record.StreamPage;
 import coffer.node.index.record.UploadRecord;
+import coffer.node.index.row.ExtentCodec;
 import coffer.node.index.row.ObjectVersion;
 import coffer.node.peer.placement.GroupDirectory;
 import coffer.store.Failure;
@@ -40,6 +44,7 @@ import coffer.store.object.TagSet;
 import coffer.store.object.Uploads;
 import coffer.store.object.WriteCondition;
 import coffer.store.replication.Outcome;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +69,9 @@ record ReplicatedIndex(
     ExpiryListeners expiries)
     implements ObjectIndex {
   private static final CompletionStage<Void> NOTHING = CompletableFuture.completedStage(null);
+
+  /** A read with less than the usual deadline goes straight to the leader. */
+  private static final Duration AT_LEADER = IndexCalls.DEADLINE.minusMillis(1);
 
   /**
    * @param own the groups that this node has a replica of
@@ -242,7 +250,9 @@ record ReplicatedIndex(
   @Override
   public CompletionStage<Optional<ObjectRecord>> find(
       Bucket bucket, String key, Optional<String> versionId) {
-    var asked = new IndexCall.Find(bucket, key, Optional.of(false), versionId, Optional.empty());
+    var asked =
+        new IndexCall.Find(
+            bucket, key, Optional.of(false), versionId, Optional.empty(), Optional.empty());
     return call(bucket, asked, IndexReply.Found.class).thenApply(IndexReply.Found::object);
   }
 
@@ -250,14 +260,47 @@ record ReplicatedIndex(
   public CompletionStage<Optional<ObjectInfo>> info(
       Bucket bucket, String key, Optional<String> versionId) {
     var yes = Optional.of(true);
-    return info(bucket, new IndexCall.Find(bucket, key, yes, versionId, yes));
+    return info(bucket, new IndexCall.Find(bucket, key, yes, versionId, yes, Optional.empty()));
   }
 
   @Override
-  public CompletionStage<Optional<ObjectInfo>> infoWithParts(
+  public CompletionStage<Optional<FoundObject>> findPaged(
       Bucket bucket, String key, Optional<String> versionId) {
-    return info(
-        bucket, new IndexCall.Find(bucket, key, Optional.of(true), versionId, Optional.of(false)));
+    var asked =
+        new IndexCall.Find(
+            bucket, key, Optional.empty(), versionId, Optional.empty(), Optional.of(true));
+    return call(bucket, asked, IndexReply.class)
+        .thenApply(
+            reply ->
+                reply instanceof IndexReply.Paged(var object)
+                    ? Optional.of(object)
+                    : ((IndexReply.Found) reply).object().map(FoundObject.class::cast));
+  }
+
+  @Override
+  public CompletionStage<ExtentPage> extents(ExtentQuery query) {
+    return call(
+            query.owner().bucket(), new IndexCall.ReadExtents(query), IndexReply.ExtentRows.class)
+        .thenCompose(
+            reply ->
+                reply.rows().isEmpty()
+                    ? keepExtents(query)
+                    : CompletableFuture.completedFuture(decoded(reply)));
+  }
+
+  @Override
+  public CompletionStage<ExtentPage> keepExtents(ExtentQuery query) {
+    return calls
+        .call(homes.of(query.owner().bucket()), new IndexCall.ReadExtents(query), AT_LEADER)
+        .thenApply(reply -> decoded((IndexReply.ExtentRows) reply));
+  }
+
+  private static ExtentPage decoded(IndexReply.ExtentRows reply) {
+    var owners = Optional.of(reply.sealedKey());
+    return new ExtentPage(
+        reply.rows().stream().map(row -> ExtentCodec.decode(row, owners)).toList(),
+        reply.sealedKey(),
+        reply.deleted());
   }
 
   /** Makes a call that answers with the metadata of an object. */

@@ -1,12 +1,11 @@
 package coffer.node.object;
 
+import coffer.kms.envelope.Segments;
 import coffer.node.storage.BlobStore;
 import coffer.store.object.TransferPace;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.function.IntFunction;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
@@ -24,52 +23,51 @@ final class Download {
   /** The chunk that is being sent, and those that are read ahead. */
   static final long HELD_BYTES_MAX = (BlobReads.CHUNKS_AHEAD + 1L) * BlobStore.CHUNK_BYTES;
 
+  private static final int DECRYPTED_BYTES_MAX = 256 << 10;
   private static final ByteString EMPTY = ByteString.emptyByteString();
 
   /** A part whose key has been unwrapped. */
   sealed interface Part {
-    /** A part from the index, with all that its slice covers. */
+    /** One or more parts from the index, with all that their slices cover. */
     record Decrypted(ByteString plain) implements Part {}
 
-    record Stored(BlobReads reads) implements Part {}
+    record Stored(Slice slice, BlobReads reads) implements Part {}
   }
 
-  private final List<Slice> slices;
-  private final IntFunction<CompletionStage<Part>> opener;
+  private final DownloadParts parts;
   private final StreamBufferBudget memory;
   private final long reservedBytes;
   private final TransferPace pace;
   private final Executor threads;
   private boolean reserved = true;
   private PlaintextArrays arrays = new PlaintextArrays();
-  private int index;
+
+  /** What has not been taken of the current part. */
   private @Nullable Part part;
 
-  /** What has not been taken of the current slice. */
-  private Slice rest;
+  private final long length;
+  private long position;
 
-  /** The plaintext of the start of {@link #rest}. */
+  /** The plaintext of the start of {@link #part}. */
   private ByteString ready = EMPTY;
 
   /**
-   * @param opener opens the slice with an index
    * @param reservedBytes what the caller has reserved of the memory for this download
    * @param threads run a read that has waited for memory
    */
   Download(
-      List<Slice> slices,
-      IntFunction<CompletionStage<Part>> opener,
+      DownloadParts parts,
+      long length,
       StreamBufferBudget memory,
       long reservedBytes,
       TransferPace pace,
       Executor threads) {
-    this.slices = slices;
-    this.opener = opener;
+    this.parts = parts;
+    this.length = length;
     this.memory = memory;
     this.reservedBytes = reservedBytes;
     this.pace = pace;
     this.threads = threads;
-    rest = slices.getFirst();
   }
 
   /**
@@ -92,25 +90,36 @@ final class Download {
     }
     var opened =
         part == null
-            ? continueOn(caller, opener.apply(index))
+            ? continueOn(caller, nextPart(caller))
             : CompletableFuture.completedFuture(part);
     return opened
         .thenCompose(current -> continueOn(caller, read(current, caller)))
         .thenAccept(plain -> ready = plain);
   }
 
+  /** The first part is short, since it may wait for the stream to begin. */
+  private CompletionStage<Part> nextPart(Executor caller) {
+    int bytesMax =
+        position == 0 ? Segments.PLAIN_BYTES : Math.min(pace.pieceBytes(), DECRYPTED_BYTES_MAX);
+    return parts.next(bytesMax, reservedBytes > 0 && isFast(), caller);
+  }
+
+  private boolean isFast() {
+    boolean fast = !pace.isSlow() && (reserved || memory.reserveNow(reservedBytes));
+    reserved |= fast;
+    return fast;
+  }
+
   private CompletionStage<ByteString> read(Part current, Executor caller) {
     part = current;
     return switch (current) {
-      case Part.Decrypted(var plain) ->
-          CompletableFuture.completedFuture(plain.takeRight((int) rest.length()));
-      case Part.Stored(var reads) -> read(reads, caller);
+      case Part.Decrypted(var plain) -> CompletableFuture.completedFuture(plain);
+      case Part.Stored(var rest, var reads) -> read(rest, reads, caller);
     };
   }
 
-  private CompletionStage<ByteString> read(BlobReads reads, Executor caller) {
-    boolean fast = !pace.isSlow() && (reserved || memory.reserveNow(reservedBytes));
-    reserved |= fast;
+  private CompletionStage<ByteString> read(Slice rest, BlobReads reads, Executor caller) {
+    boolean fast = isFast();
     if (!fast) {
       reads.dropReadAhead();
     }
@@ -137,11 +146,15 @@ final class Download {
   ByteString take() {
     var taken = ready.take(pace.pieceBytes());
     ready = taken.size() == ready.size() ? EMPTY : ready.drop(taken.size());
-    rest = rest.drop(taken.size());
-    if (rest.length() == 0 && index + 1 < slices.size()) {
-      rest = slices.get(++index);
-      part = null;
-    }
+    position += taken.size();
+    part =
+        switch (part) {
+          case Part.Decrypted(var plain) when plain.size() > taken.size() ->
+              new Part.Decrypted(plain.drop(taken.size()));
+          case Part.Stored(var rest, var reads) when rest.length() > taken.size() ->
+              new Part.Stored(rest.drop(taken.size()), reads);
+          case null, default -> null;
+        };
     if (!reserved || pace.isSlow()) {
       release();
     } else if (ready.isEmpty() && !isComplete()) {
@@ -151,14 +164,15 @@ final class Download {
   }
 
   boolean isComplete() {
-    return rest.length() == 0;
+    return position == length;
   }
 
   /** Gives all memory back. What was read and not taken is read again if the download goes on. */
   void release() {
     ready = EMPTY;
     arrays = new PlaintextArrays();
-    if (part instanceof Part.Stored(var reads)) {
+    parts.dropReadAhead();
+    if (part instanceof Part.Stored(_, var reads)) {
       reads.dropReadAhead();
     }
     if (reserved) {

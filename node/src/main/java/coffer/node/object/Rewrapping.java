@@ -7,6 +7,7 @@ import coffer.node.index.record.Extent;
 import coffer.node.index.record.NewKeys;
 import coffer.node.index.record.ObjectRecord;
 import coffer.node.index.record.StreamOwner;
+import coffer.node.object.extent.ObjectExtents;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
@@ -50,18 +51,24 @@ record Rewrapping(
   }
 
   private CompletionStage<Optional<ObjectInfo>> attempt(Optional<String> versionId, int left) {
-    return index
-        .find(bucket, key, versionId)
+    return streams
+        .find(index, bucket, key, versionId)
         .thenCompose(
             found ->
                 found.isEmpty()
                     ? CompletableFuture.completedFuture(Optional.<ObjectInfo>empty())
-                    : change(found.get(), versionId))
+                    : withoutData(found.get()).thenCompose(object -> change(object, versionId)))
         .exceptionallyCompose(
             failure ->
                 left > 1 && isConflict(failure)
                     ? attempt(versionId, left - 1)
                     : CompletableFuture.failedFuture(StageFailure.cause(failure)));
+  }
+
+  private static CompletionStage<ObjectRecord> withoutData(ObjectExtents object) {
+    return object
+        .map(0, object.count(), page -> page)
+        .thenApply(all -> new ObjectRecord(object.info(), all));
   }
 
   private static boolean isConflict(Throwable failure) {

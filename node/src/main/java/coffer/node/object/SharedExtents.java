@@ -1,6 +1,7 @@
 package coffer.node.object;
 
 import coffer.node.index.record.Extent;
+import coffer.node.index.record.ExtentQuery;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,16 +9,16 @@ import java.util.Optional;
 import org.apache.pekko.util.ByteString;
 
 /**
- * The descriptions of the parts that downloads in progress still have to read. Those of an object
- * with thousands of parts take megabytes, which a slow download cannot give back. So downloads of
- * the same object share them, and their total has a budget. Thread-safe.
+ * The descriptions of the parts that downloads in progress have read from the index. A page of them
+ * takes up to a megabyte, which a slow download cannot give back. So downloads of the same object
+ * share them, and their total has a budget. Thread-safe.
  */
 final class SharedExtents {
   /** So little is limited well enough by the number of connections. */
-  private static final int UNCOUNTED_BYTES = 24 << 10;
+  static final int UNCOUNTED_BYTES = 24 << 10;
 
   // These are estimates of the heap that each takes, with its entries in maps and lists.
-  static final int EXTENT_BYTES = 768;
+  static final int EXTENT_BYTES = ExtentQuery.EXTENT_BYTES;
   static final int SLICE_BYTES = 40;
 
   private final Map<Key, Use> uses = new HashMap<>();

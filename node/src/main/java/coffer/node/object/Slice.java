@@ -4,6 +4,7 @@ import coffer.kms.envelope.Segments;
 import coffer.kms.envelope.StreamDecryptor;
 import coffer.kms.envelope.TamperedException;
 import coffer.node.index.record.Extent;
+import coffer.node.object.extent.PlacedExtent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -14,19 +15,20 @@ record Slice(Extent extent, long from, long length) {
 
   /** The slices of the bytes {@code [from, from + length)} of the concatenated extents. */
   static List<Slice> of(List<Extent> extents, long from, long length) {
-    if (extents.size() == 1) {
-      return List.of(new Slice(extents.getFirst(), from, length));
-    }
+    return extents.size() == 1
+        ? List.of(new Slice(extents.getFirst(), from, length))
+        : within(PlacedExtent.from(0, 0, extents), from, length);
+  }
+
+  /** The slices of an object's bytes {@code [from, from + length)} that are in these extents. */
+  static List<Slice> within(List<PlacedExtent> extents, long from, long length) {
     var slices = new ArrayList<Slice>();
-    long start = 0;
-    for (var extent : extents) {
-      long end = start + extent.plainLength();
-      long sliceFrom = Math.max(from, start);
-      long sliceEnd = Math.min(from + length, end);
+    for (var placed : extents) {
+      long sliceFrom = Math.max(from, placed.start());
+      long sliceEnd = Math.min(from + length, placed.end());
       if (sliceFrom < sliceEnd) {
-        slices.add(new Slice(extent, sliceFrom - start, sliceEnd - sliceFrom));
+        slices.add(new Slice(placed.extent(), sliceFrom - placed.start(), sliceEnd - sliceFrom));
       }
-      start = end;
     }
     return slices;
   }

@@ -1,13 +1,11 @@
 package coffer.node.object;
 
-import coffer.kms.stage.StageFailure;
 import coffer.node.index.ObjectIndex;
 import coffer.node.index.record.Appends;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.ObjectRecord;
 import coffer.node.index.record.SealedChecksums;
 import coffer.node.index.record.StreamOwner;
-import coffer.store.StoreException;
 import coffer.store.acl.Acl;
 import coffer.store.bucket.Bucket;
 import coffer.store.checksum.Checksum;
@@ -17,15 +15,12 @@ import coffer.store.lock.LockChange;
 import coffer.store.object.Expiry;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.Objects;
-import coffer.store.object.Plaintext;
 import coffer.store.object.Provenance;
 import coffer.store.object.ReencryptionPlan;
 import coffer.store.object.ReplicaUpdate;
 import coffer.store.object.Requester;
 import coffer.store.object.TagSet;
-import coffer.store.object.TransferPace;
 import coffer.store.object.WriteCondition;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -33,7 +28,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The objects of buckets, stored in the index and a blob store. Data is stored first and becomes
@@ -132,11 +126,18 @@ public final class StoredObjects implements Objects {
                         put.bucket(),
                         extent,
                         index.append(
-                            put.bucket(),
-                            record(put, extent, Optional.empty()),
-                            offset,
-                            put.condition()))
+                            put.bucket(), draft(put, extent, offset), offset, put.condition()))
                     .thenCompose(info -> afterAppend(info, put, extent)));
+  }
+
+  /** A draft without the value of its checksum lets the index leave that of a long object out. */
+  private ObjectRecord draft(Put put, Extent added, long offset) {
+    var whole = record(put, added, Optional.empty());
+    return offset > 0 && streams.checksumKeys().levelReached().getAsBoolean()
+        ? new ObjectRecord(
+            whole.info().withChecksum(added.checksum().map(SealedChecksums::withoutValue)),
+            whole.extents())
+        : whole;
   }
 
   /** The append is committed, so a failure here costs only the checksum in its answer. */
@@ -146,10 +147,13 @@ public final class StoredObjects implements Objects {
         || (kind.get().type() == Checksum.Type.FULL_OBJECT && info.size() == added.plainLength())) {
       return withOwnChecksum(info, put);
     }
-    var owner = StreamOwner.object(put.bucket(), put.key(), Optional.empty());
     return streams
-        .checksums()
-        .afterAppend(index, owner, kind.get(), added.streamId(), put.requester())
+        .find(index, put.bucket(), put.key(), Optional.empty())
+        .thenCompose(
+            found ->
+                streams
+                    .checksums()
+                    .afterAppend(put.bucket(), found.orElseThrow(), info, added, put.requester()))
         .exceptionally(_ -> Optional.empty())
         .thenApply(info::withChecksum);
   }
@@ -183,9 +187,11 @@ public final class StoredObjects implements Objects {
   @Override
   public CompletionStage<Optional<Handle>> find(
       Bucket bucket, String key, Optional<String> versionId) {
-    return index
-        .find(bucket, key, versionId)
-        .thenApply(found -> found.map(record -> new Pinned(bucket, record)));
+    return streams
+        .find(index, bucket, key, versionId)
+        .thenApply(
+            found ->
+                found.map(extents -> new PinnedVersion(streams, bucket, extents, extents.info())));
   }
 
   @Override
@@ -197,89 +203,17 @@ public final class StoredObjects implements Objects {
   @Override
   public CompletionStage<Optional<ObjectInfo>> infoWithParts(
       Bucket bucket, String key, Optional<String> versionId) {
-    return index.infoWithParts(bucket, key, versionId);
+    return find(bucket, key, versionId)
+        .thenCompose(
+            found ->
+                found.isEmpty()
+                    ? CompletableFuture.completedFuture(Optional.empty())
+                    : found.get().withParts().thenApply(object -> Optional.of(object.info())));
   }
 
   @Override
   public void onExpiry(Consumer<Expiry> listener) {
     index.expiries().add(listener);
-  }
-
-  /**
-   * An object version that can be read even if it is deleted meanwhile. The grace period of garbage
-   * covers the start of a read, and so all of a small one. A streamed read then holds its blobs.
-   */
-  private final class Pinned implements Handle {
-    private final Bucket bucket;
-    private final ObjectRecord record;
-    private volatile @Nullable StoreException expired;
-
-    private Pinned(Bucket bucket, ObjectRecord record) {
-      this.bucket = bucket;
-      this.record = record;
-    }
-
-    @Override
-    public ObjectInfo info() {
-      return record.info();
-    }
-
-    /** If the key is gone, the client gets the error of a read, which checks its rights first. */
-    @Override
-    public CompletionStage<ObjectInfo> withChecksums(long from, long length, Requester requester) {
-      return streams
-          .checksums()
-          .within(bucket, record, from, length, requester)
-          .exceptionallyCompose(
-              failure ->
-                  streams
-                      .ciphers()
-                      .open(bucket, record.extents().getFirst(), requester)
-                      .thenCompose(
-                          _ -> CompletableFuture.failedStage(StageFailure.cause(failure))));
-    }
-
-    @Override
-    public CompletionStage<Plaintext> read(long from, long length, Requester requester) {
-      return read(from, length, requester, TransferPace.FAST);
-    }
-
-    @Override
-    public CompletionStage<Plaintext> read(
-        long from, long length, Requester requester, TransferPace pace) {
-      java.util.Objects.checkFromIndexSize(
-          from, /* size= */ length, /* length= */ record.info().size());
-      var failure = expired;
-      if (failure != null) {
-        return CompletableFuture.failedStage(failure);
-      }
-      return streams
-          .reader()
-          .read(bucket, record.extents(), from, length, requester, pace)
-          .thenApply(
-              plaintext ->
-                  plaintext instanceof Plaintext.Streamed(var bytes)
-                      ? new Plaintext.Streamed(streams.holds().during(blobIds(from, length), bytes))
-                      : plaintext);
-    }
-
-    @Override
-    public <T> T whileHeld(Supplier<T> reads) {
-      try (var _ = streams.holds().hold(blobIds(0, info().size()), why -> expired = why)) {
-        return reads.get();
-      }
-    }
-
-    private List<String> blobIds(long from, long length) {
-      var ids = new ArrayList<String>();
-      for (var slice : Slice.of(record.extents(), from, length)) {
-        if (slice.extent().location() instanceof Extent.Blob blob) {
-          // The downloads of an object with thousands of parts share these strings.
-          ids.add(ids.isEmpty() ? blob.blobId() : blob.blobId().intern());
-        }
-      }
-      return ids;
-    }
   }
 
   @Override

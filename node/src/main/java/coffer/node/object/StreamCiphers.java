@@ -25,7 +25,9 @@ import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.checksum.Checksum;
 import coffer.store.object.Requester;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -128,6 +130,30 @@ final class StreamCiphers {
    */
   CompletionStage<StreamDecryptor> open(Bucket bucket, Extent extent, Requester requester) {
     return Span.begin(Step.KMS).until(decryptor(bucket, extent, requester));
+  }
+
+  /**
+   * As {@link #open}, for streams under one sealed key. The others wait for the first, which may
+   * have to unseal it.
+   */
+  CompletionStage<List<StreamDecryptor>> openAll(
+      Bucket bucket, List<Extent> extents, Requester requester) {
+    var span = Span.begin(Step.KMS);
+    var all =
+        decryptor(bucket, extents.getFirst(), requester)
+            .thenApply(first -> new ArrayList<>(List.of(first)));
+    for (var extent : extents.subList(1, extents.size())) {
+      all =
+          all.thenCompose(
+              opened ->
+                  decryptor(bucket, extent, requester)
+                      .thenApply(
+                          next -> {
+                            opened.add(next);
+                            return opened;
+                          }));
+    }
+    return span.until(all).thenApply(opened -> opened);
   }
 
   private CompletionStage<StreamDecryptor> decryptor(

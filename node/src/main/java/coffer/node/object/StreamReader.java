@@ -3,6 +3,7 @@ package coffer.node.object;
 import coffer.kms.envelope.Segments;
 import coffer.kms.envelope.StreamDecryptor;
 import coffer.kms.envelope.TamperedException;
+import coffer.kms.stage.RequestScope;
 import coffer.kms.stage.Span;
 import coffer.kms.stage.Step;
 import coffer.kms.stage.Timeline;
@@ -23,10 +24,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
-import java.util.function.IntFunction;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,8 +36,6 @@ import org.slf4j.LoggerFactory;
  */
 final class StreamReader {
   private static final Logger LOG = LoggerFactory.getLogger(StreamReader.class);
-  private static final Plaintext NOTHING = new Plaintext.Whole(ByteString.emptyByteString());
-
   private static final int PROBES_MAX = 8;
 
   private final StreamCiphers ciphers;
@@ -64,11 +62,7 @@ final class StreamReader {
     this.buffers = buffers;
   }
 
-  /**
-   * Reads the bytes {@code [from, from + length)} of the concatenated extents. Before the stage
-   * completes, the first key is unwrapped, and the first bytes and the {@link SuspectChunks} are
-   * read, so that a client learns of lost data by an error and not by a broken answer.
-   */
+  /** Reads the bytes {@code [from, from + length)} of the concatenated extents. */
   CompletionStage<Plaintext> read(
       Bucket bucket,
       List<Extent> extents,
@@ -76,17 +70,24 @@ final class StreamReader {
       long length,
       Requester requester,
       TransferPace pace) {
-    var slices = Slice.of(extents, from, length);
-    if (slices.isEmpty()) {
-      return CompletableFuture.completedFuture(NOTHING);
-    }
+    var slices = CompletableFuture.completedFuture(Slice.of(extents, from, length));
+    return read(bucket, (_, _) -> slices, length, requester, pace);
+  }
+
+  /**
+   * Reads slices of this total length. Before the stage completes, the first key is unwrapped, and
+   * the first bytes and the {@link SuspectChunks} of the first page are read, so that a client
+   * learns of lost data by an error and not by a broken answer.
+   */
+  CompletionStage<Plaintext> read(
+      Bucket bucket, SlicePages pages, long length, Requester requester, TransferPace pace) {
     if (length <= Segments.PLAIN_BYTES) {
-      return begin(bucket, slices, 0, requester, TransferPace.FAST);
+      return begin(bucket, pages, length, 0, requester, TransferPace.FAST);
     }
     long bytes = Math.min(length, Download.HELD_BYTES_MAX);
     return Span.begin(Step.QUEUE)
         .until(memory.reserve(bytes))
-        .thenCompose(_ -> begin(bucket, slices, bytes, requester, pace));
+        .thenCompose(_ -> begin(bucket, pages, length, bytes, requester, pace));
   }
 
   /**
@@ -94,44 +95,41 @@ final class StreamReader {
    */
   private CompletionStage<Plaintext> begin(
       Bucket bucket,
-      List<Slice> slices,
+      SlicePages pages,
+      long length,
       long reservedBytes,
       Requester requester,
       TransferPace pace) {
-    var share = shared.share(slices);
-    if (share.isEmpty()) {
-      pace.keepAdmitted();
-    }
-    var parts = share.orElseGet(() -> new SharedExtents.Share(slices, () -> {}));
-    var download =
-        new Download(
-            parts.slices(),
-            opener(bucket, parts.slices(), requester, pace),
-            memory,
-            reservedBytes,
-            pace,
-            threads);
+    var timed = Timeline.scope();
+    var parts =
+        new DownloadParts(
+            pages, length, shared, pace, slices -> opener(bucket, slices, requester, pace, timed));
+    var download = new Download(parts, length, memory, reservedBytes, pace, threads);
     var filled =
-        Timeline.keep(probe(bucket, slices, requester))
-            .thenCompose(_ -> download.fill(Runnable::run));
+        RequestScope.keep(
+                CompletableFuture.completedFuture(parts).thenCompose(DownloadParts::begin))
+            .thenCompose(
+                slices ->
+                    slices.isEmpty()
+                        ? CompletableFuture.<Void>completedFuture(null)
+                        : Timeline.keep(probe(bucket, slices, requester))
+                            .thenCompose(_ -> download.fill(Runnable::run)));
     return Timeline.keep(filled)
         .whenComplete(
             (_, failed) -> {
               if (failed != null) {
                 download.release();
-                parts.release().run();
+                parts.close();
               }
             })
         .thenApply(
             _ -> {
-              if (reservedBytes == 0
-                  && slices.size() == 1
-                  && download.readyBytes() == slices.getFirst().length()) {
-                parts.release().run();
+              if (reservedBytes == 0 && download.readyBytes() == length) {
+                parts.close();
                 return new Plaintext.Whole(download.take());
               }
               var source = new DownloadSource(download, pace);
-              source.ended().thenRun(parts.release());
+              source.ended().thenRun(parts::close);
               return new Plaintext.Streamed(Source.fromGraph(source));
             });
   }
@@ -174,47 +172,65 @@ final class StreamReader {
     return probed.thenAccept(plain -> suspects.readable(blob.blobId()));
   }
 
-  private IntFunction<CompletionStage<Download.Part>> opener(
-      Bucket bucket, List<Slice> slices, Requester requester, TransferPace pace) {
+  private DownloadParts.Opener opener(
+      Bucket bucket,
+      List<Slice> slices,
+      Requester requester,
+      TransferPace pace,
+      @Nullable RequestScope timed) {
     var scope = Scope.of(bucket);
     var readers = new PartReaders(blobs, scope, slices, System::nanoTime);
-    var timed = Timeline.scope();
-    return index -> {
-      var slice = slices.get(index);
-      // For a slow client, the next part is not announced, since that would read it ahead.
-      Function<Extent.Blob, BlobReader> reader =
-          blob ->
-              pace.isSlow()
-                  ? blobs.open(scope, blob.blobId(), blob.storedLength())
-                  : readers.open(index, blob);
-      return Timeline.within(
-          timed,
-          () ->
-              ciphers
+    return (from, to) ->
+        Timeline.within(
+            timed,
+            () -> {
+              var slice = slices.get(from);
+              if (slice.length() == 0 && slice.extent().plainLength() > 0) {
+                return ciphers
+                    .open(bucket, slice.extent(), requester)
+                    .thenApply(_ -> new Download.Part.Decrypted(ByteString.emptyByteString()));
+              }
+              if (!(slice.extent().location() instanceof Extent.Blob blob)) {
+                return decrypted(bucket, slices.subList(from, to), requester);
+              }
+              return ciphers
                   .open(bucket, slice.extent(), requester)
-                  .thenApply(decryptor -> part(scope, slice, decryptor, reader)));
-    };
+                  .thenApply(
+                      decryptor -> {
+                        // For a slow client, the next part is not announced, since that would read
+                        // it ahead.
+                        var reader =
+                            pace.isSlow()
+                                ? blobs.open(scope, blob.blobId(), blob.storedLength())
+                                : readers.open(from, blob);
+                        return new Download.Part.Stored(
+                            slice, reads(scope, blob, reader, decryptor));
+                      });
+            });
   }
 
-  private Download.Part part(
-      Scope scope,
-      Slice slice,
-      StreamDecryptor decryptor,
-      Function<Extent.Blob, BlobReader> reader) {
-    if (slice.length() == 0 && slice.extent().plainLength() > 0) {
-      return new Download.Part.Decrypted(ByteString.emptyByteString());
-    }
-    try {
-      return switch (slice.extent().location()) {
-        case Extent.Inline(var ciphertext) ->
-            new Download.Part.Decrypted(
-                slice.decrypt(decryptor, ciphertext, 0, BlobReads.SEGMENTS_PER_CHUNK));
-        case Extent.Blob blob ->
-            new Download.Part.Stored(reads(scope, blob, reader.apply(blob), decryptor));
-      };
-    } catch (TamperedException tampered) {
-      throw damaged(slice.extent(), tampered);
-    }
+  /** Decrypts inline slices under one sealed key. */
+  private CompletionStage<Download.Part> decrypted(
+      Bucket bucket, List<Slice> run, Requester requester) {
+    return ciphers
+        .openAll(bucket, run.stream().map(Slice::extent).toList(), requester)
+        .thenApply(
+            decryptors -> {
+              var plain = ByteString.emptyByteString();
+              for (int at = 0; at < run.size(); at++) {
+                var slice = run.get(at);
+                var ciphertext = ((Extent.Inline) slice.extent().location()).ciphertext();
+                try {
+                  plain =
+                      plain.concat(
+                          slice.decrypt(
+                              decryptors.get(at), ciphertext, 0, BlobReads.SEGMENTS_PER_CHUNK));
+                } catch (TamperedException tampered) {
+                  throw damaged(slice.extent(), tampered);
+                }
+              }
+              return new Download.Part.Decrypted(plain.compact());
+            });
   }
 
   private BlobReads reads(

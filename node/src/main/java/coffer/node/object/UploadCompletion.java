@@ -114,13 +114,11 @@ record UploadCompletion(
   /** For an object that was completed without its key. A failure here must not deny its commit. */
   private CompletionStage<Optional<Checksum>> fromStreams(ObjectInfo info) {
     var bucket = complete.bucket();
-    return index
-        .find(bucket, info.key(), info.versionId())
+    return streams
+        .find(index, bucket, info.key(), info.versionId())
         .thenApply(
             found -> found.filter(object -> object.info().etag().equals(info.etag())).orElseThrow())
-        .thenCompose(
-            object -> streams.checksums().within(bucket, object, 0, info.size(), requester))
-        .thenApply(ObjectInfo::checksum)
+        .thenCompose(object -> streams.checksums().of(bucket, object, requester))
         .exceptionally(_ -> Optional.empty());
   }
 }

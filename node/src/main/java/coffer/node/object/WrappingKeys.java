@@ -1,5 +1,6 @@
 package coffer.node.object;
 
+import coffer.cache.Caches;
 import coffer.kms.envelope.CustomerKey;
 import coffer.kms.envelope.DataKeys;
 import coffer.kms.envelope.SealedKey;
@@ -9,6 +10,7 @@ import coffer.kms.stage.Step;
 import coffer.policy.Principal;
 import coffer.store.bucket.Bucket;
 import coffer.store.encryption.ObjectEncryption;
+import com.github.benmanes.caffeine.cache.Cache;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,7 +18,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The choice of the sealed key that wraps the data keys of a new object or upload: the store's own
@@ -25,12 +26,13 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class WrappingKeys {
   private static final Duration STORE_KEY_LIFE = Duration.ofHours(1);
-  private static final int STORE_KEYS_MAX = 10_000;
+  private static final int STORE_KEY_BYTES = 512;
 
   private final DataKeys keys;
   private final BucketKeys bucketKeys;
   private final Clock clock;
-  private final Map<String, StoreKey> storeKeys = new ConcurrentHashMap<>();
+  private final Cache<String, StoreKey> storeKeys =
+      Caches.<String, StoreKey>ofHeap(128, (_, _) -> STORE_KEY_BYTES).build();
 
   private record StoreKey(SealedKey sealed, Instant until) {}
 
@@ -85,16 +87,13 @@ final class WrappingKeys {
 
   private CompletionStage<SealedKey> storeKey(Bucket bucket, Principal caller) {
     var now = clock.instant();
-    var held = storeKeys.get(bucket.id());
+    var held = storeKeys.getIfPresent(bucket.id());
     if (held != null && now.isBefore(held.until) && keys.isCurrent(held.sealed)) {
       return CompletableFuture.completedFuture(held.sealed);
     }
     return keys.seal(Purpose.STORE, "", Map.of("bucket", bucket.id()), caller)
         .thenApply(
             made -> {
-              if (storeKeys.size() >= STORE_KEYS_MAX) {
-                storeKeys.clear();
-              }
               storeKeys.put(bucket.id(), new StoreKey(made, now.plus(STORE_KEY_LIFE)));
               return made;
             });

@@ -17,7 +17,8 @@ record LocalBucket(Bucket bucket, Objects objects) {
   /** Empty if the version has been deleted. */
   Optional<Objects.Handle> version(String key, String versionId) {
     try {
-      return Waits.of(objects.find(bucket, key, Optional.of(versionId)));
+      return Waits.of(objects.find(bucket, key, Optional.of(versionId)))
+          .map(found -> Waits.of(found.withParts()));
     } catch (StoreException failed) {
       requireAbsence(failed);
       return Optional.empty();

@@ -59,7 +59,7 @@ record SourceVersion(
   /** The metadata with open checksums. Call it only after {@link #requireKey}. */
   ObjectInfo withChecksums() {
     return info().hasSealedChecksums()
-        ? Waits.of(handle.withChecksums(0, info().size(), Requester.of(reader.get())))
+        ? Waits.of(handle.withChecksums(Requester.of(reader.get())))
         : info();
   }
 

@@ -209,7 +209,7 @@ final class ChecksumStore {
           .toList();
     }
     var object = get(objects.find(BUCKET, "k", Optional.empty())).orElseThrow();
-    var info = get(object.withChecksums(0, object.info().size(), CLIENT));
+    var info = get(object.withChecksums(CLIENT));
     return Stream.concat(
             Stream.of(info.checksum()), info.parts().stream().map(ObjectInfo.PartInfo::checksum))
         .toList();

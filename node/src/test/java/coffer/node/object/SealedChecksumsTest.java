@@ -112,8 +112,7 @@ final class SealedChecksumsTest {
     assertEquals(List.of(), store.digestsInRows());
     var object = get(store.objects.find(BUCKET, "k", Optional.empty())).orElseThrow();
     assertEquals(ChecksumAlgorithm.CRC32, object.info().checksum().orElseThrow().algorithm());
-    assertEquals(
-        Optional.empty(), get(object.withChecksums(0, object.info().size(), CLIENT)).checksum());
+    assertEquals(Optional.empty(), get(object.withChecksums(CLIENT)).checksum());
   }
 
   @Test

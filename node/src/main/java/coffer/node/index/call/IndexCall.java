@@ -5,6 +5,7 @@ import coffer.kms.ring.KeyRing;
 import coffer.node.index.log.VoterTerm;
 import coffer.node.index.record.CompletionKeys;
 import coffer.node.index.record.Extent;
+import coffer.node.index.record.ExtentQuery;
 import coffer.node.index.record.Judged;
 import coffer.node.index.record.NewKeys;
 import coffer.node.index.record.NewStreams;
@@ -80,6 +81,7 @@ public sealed interface IndexCall {
       return switch (this) {
         case FindBucket find -> true;
         case Find find -> true;
+        case ReadExtents read -> false;
         case FindUpload find -> true;
         case ListStreams list -> list.withoutData().isEmpty();
         case Barrier barrier -> true;
@@ -389,14 +391,19 @@ public sealed interface IndexCall {
    *     absent, as from earlier versions, means false
    * @param versionId the version asked for; absent for the latest
    * @param partless whether these may be omitted too; ignored by earlier versions
+   * @param paged whether the reply may be {@link IndexReply.Paged}; ignored before release 0.6.0
    */
   record Find(
       Bucket bucket,
       String key,
       Optional<Boolean> infoOnly,
       Optional<String> versionId,
-      Optional<Boolean> partless)
+      Optional<Boolean> partless,
+      Optional<Boolean> paged)
       implements Read {}
+
+  /** Reads a page of an object's extents. Releases before 0.6.0 refuse it. */
+  record ReadExtents(ExtentQuery query) implements Read {}
 
   record ListObjects(Objects.ListQuery query) implements Read {}
 

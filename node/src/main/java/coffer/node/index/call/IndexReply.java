@@ -1,8 +1,10 @@
 package coffer.node.index.call;
 
+import coffer.kms.envelope.SealedKey;
 import coffer.kms.ring.KeyRing;
 import coffer.node.index.record.Garbage;
 import coffer.node.index.record.ObjectRecord;
+import coffer.node.index.record.PagedObject;
 import coffer.node.index.record.SealedCompletion;
 import coffer.node.index.record.StreamPage;
 import coffer.node.index.record.UploadRecord;
@@ -62,6 +64,16 @@ public sealed interface IndexReply {
   }
 
   record Found(Optional<ObjectRecord> object) implements IndexReply {}
+
+  record Paged(PagedObject object) implements IndexReply {}
+
+  /**
+   * An {@link coffer.node.index.record.ExtentPage}.
+   *
+   * @param rows as {@code ExtentCodec} encodes them, so that only their reader decodes them
+   */
+  record ExtentRows(List<byte[]> rows, SealedKey sealedKey, boolean deleted)
+      implements IndexReply {}
 
   record ObjectListing(Objects.Listing listing) implements IndexReply {}
 

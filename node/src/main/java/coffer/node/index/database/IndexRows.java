@@ -271,6 +271,7 @@ public final class IndexRows implements LogApplier, AutoCloseable {
       return false;
     }
     if (at.index() > applied.index()) {
+      database.deletedExtents().keepBefore(changes);
       entries.write(rocks, applied.index(), at, changes);
       entryGuard.applied(at.index(), changes);
       applied = at;
@@ -506,6 +507,16 @@ public final class IndexRows implements LogApplier, AutoCloseable {
   /** Calls {@code reader} with a snapshot of the rows, valid only until it returns. */
   public <R> R read(Function<IndexView, R> reader) {
     return reads.read(reader, Optional.empty());
+  }
+
+  /**
+   * As {@link #read(Function)}, with the rows as they were before a paged object was deleted. Empty
+   * if they are no longer kept.
+   *
+   * @param group the key prefix of the object's extents
+   */
+  public <R> Optional<R> readDeleted(byte[] group, Function<IndexView, R> reader) {
+    return reads.readDeleted(group, reader);
   }
 
   /** As {@link #read(Function)}, for the decision of the next log entry. */

@@ -42,6 +42,7 @@ final class RowDatabase implements AutoCloseable {
   private final Path directory;
   private final RowOptions options;
   final BlobCollector collector;
+  final DeletedExtents deletedExtents;
   private volatile boolean compacting;
   private final CompactRangeOptions compaction =
       new CompactRangeOptions()
@@ -59,6 +60,7 @@ final class RowDatabase implements AutoCloseable {
     this.directory = directory;
     this.options = options;
     collector = new BlobCollector(rocks, directory, RowOptions.BLOB_FILE_BYTES);
+    deletedExtents = new DeletedExtents(rocks, System::nanoTime);
   }
 
   /** Opens the database in the folder, and creates it if there is none. */
@@ -279,6 +281,7 @@ final class RowDatabase implements AutoCloseable {
 
   @Override
   public synchronized void close() {
+    deletedExtents.dropAll();
     rocks.close();
     compaction.close();
     options.close();

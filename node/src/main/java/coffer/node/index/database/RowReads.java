@@ -45,6 +45,21 @@ final class RowReads {
     }
   }
 
+  /** As {@link IndexRows#readDeleted}. */
+  <R> Optional<R> readDeleted(byte[] group, Function<IndexView, R> reader) {
+    try (var use = database.use()) {
+      return use.database()
+          .deletedExtents
+          .read(
+              group,
+              snapshot -> {
+                try (var reading = new ReadOptions().setSnapshot(snapshot)) {
+                  return reader.apply(new RocksView(use.rocks(), reading, guard.reading()));
+                }
+              });
+    }
+  }
+
   /** As {@link IndexRows#readHere}. */
   <R> Optional<R> readHere(Function<IndexView, R> reader, PartialRead found, boolean fromDisk) {
     var free = database.useNow();

@@ -95,6 +95,7 @@ final class SharedDatabase implements AutoCloseable {
     var free = useNow();
     if (free.isPresent()) {
       try (var use = free.get()) {
+        use.database().deletedExtents.dropExpired();
         use.database().collector.check();
       }
     }
@@ -128,6 +129,11 @@ final class SharedDatabase implements AutoCloseable {
   /** Whether the calling thread has shared use, and so would wait for exclusive use for ever. */
   boolean isUsedByCaller() {
     return lock.getReadHoldCount() > 0;
+  }
+
+  /** Needs shared use. */
+  DeletedExtents deletedExtents() {
+    return database.deletedExtents;
   }
 
   /** Whether compactions are on. Never blocks. */

@@ -134,6 +134,12 @@ public final class TableErasure {
   private void compact(byte @Nullable [] from, byte @Nullable [] to) throws IOException {
     awaitRoom(0);
     long sequence = whileOpen(database.rocks::getLatestSequenceNumber);
+    // The slow download of a deleted object must not delay an erasure.
+    whileOpen(
+        () -> {
+          database.deletedExtents.dropAll();
+          return true;
+        });
     waiter.until(
         "a long read of the index",
         () ->

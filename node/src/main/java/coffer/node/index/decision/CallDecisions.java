@@ -144,11 +144,14 @@ public final class CallDecisions {
               ? new IndexReply.Done()
               : BucketDecisions.lookUp(view, name);
       case IndexCall.ListBuckets list -> BucketDecisions.page(view, list);
-      case IndexCall.Find(var bucket, var key, var infoOnly, var versionId, var partless) ->
+      case IndexCall.Find find when find.paged().orElse(false) ->
+          ExtentReads.find(view, find.bucket(), find.key(), find.versionId());
+      case IndexCall.Find(var bucket, var key, var infoOnly, var versionId, var partless, _) ->
           new IndexReply.Found(
               infoOnly.orElse(false)
                   ? ObjectDecisions.info(view, bucket, key, versionId, !partless.orElse(false))
                   : ObjectDecisions.find(view, bucket, key, versionId));
+      case IndexCall.ReadExtents(var query) -> ExtentReads.page(view, query, /* deleted= */ false);
       case IndexCall.ListObjects(var query) ->
           new IndexReply.ObjectListing(Listings.objects(view, query));
       case IndexCall.ListVersions(var query) ->

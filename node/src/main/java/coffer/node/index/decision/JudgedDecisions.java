@@ -1,6 +1,5 @@
 package coffer.node.index.decision;
 
-import coffer.node.index.record.Extent;
 import coffer.node.index.record.Judged;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.ObjectRow;
@@ -60,7 +59,9 @@ final class JudgedDecisions {
                     BucketDecisions.find(view, bucket.name()).map(Bucket::version).orElse(-1L),
                     row.made(),
                     row.object().map(JudgedDecisions::tags).orElse(""),
-                    row.object().map(object -> stream(view, bucket, object)).orElse(""),
+                    row.object()
+                        .map(object -> ExtentReads.firstStream(view, bucket, object))
+                        .orElse(""),
                     latest
                         .map(newest -> Judged.latest(newest.version().id(), newest.made()))
                         .orElse("")));
@@ -84,12 +85,5 @@ final class JudgedDecisions {
 
   private static String tags(ObjectRow object) {
     return object.info().headers().getOrDefault(TagSet.HEADER, "");
-  }
-
-  private static String stream(IndexView view, Bucket bucket, ObjectRow object) {
-    return ObjectDecisions.extents(view, bucket, object).stream()
-        .findFirst()
-        .map(Extent::streamId)
-        .orElse("");
   }
 }

@@ -7,7 +7,6 @@ import coffer.node.index.row.ExtentCodec;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.ObjectRow;
 import coffer.node.index.row.RowChanges;
-import coffer.node.index.row.RowKeys;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
@@ -51,20 +50,23 @@ final class KeyDecisions {
                 requireUnlocked(row, trusted);
               }
               NewKeys.requireMovable(row.info(), keys.encryption(), trusted.get());
-              var extents = ObjectDecisions.extents(view, bucket, row);
-              requireSame(extents, keys);
-              for (int at = 0; at < extents.size(); at++) {
-                var extent =
-                    extents.get(at).rewrapped(keys.sealedKey(), keys.wrappedKeys().get(at));
-                streams.put(
-                    RowKeys.extent(bucket.id(), row.group(), extent.partNumber()),
-                    ExtentCodec.encode(extent, Optional.of(keys.sealedKey())));
-              }
+              requireSame(ObjectDecisions.withoutData(view, bucket, row), keys);
+              var wrapped = keys.wrappedKeys().iterator();
+              row.forEachExtent(
+                  view,
+                  bucket.id(),
+                  (extentKey, stored) -> {
+                    var extent =
+                        ExtentCodec.decode(stored, row.sealedKey())
+                            .rewrapped(keys.sealedKey(), wrapped.next());
+                    streams.put(
+                        extentKey, ExtentCodec.encode(extent, Optional.of(keys.sealedKey())));
+                    if (streams.bytes() > CHANGES_BYTES_MAX) {
+                      throw NewKeys.tooMany();
+                    }
+                  });
               return row.withHeader(PartKeys.HEADER, "").under(keys.encryption(), keys.sealedKey());
             });
-    if (streams.bytes() > CHANGES_BYTES_MAX) {
-      throw NewKeys.tooMany();
-    }
     decision.changes().addAll(streams);
     return decision;
   }

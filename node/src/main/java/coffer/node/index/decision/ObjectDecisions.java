@@ -4,8 +4,8 @@ import coffer.node.index.record.Appends;
 import coffer.node.index.record.Conditions;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.ObjectRecord;
+import coffer.node.index.record.PagedObject;
 import coffer.node.index.record.SealedChecksums;
-import coffer.node.index.row.CorruptRowException;
 import coffer.node.index.row.ExtentCodec;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.ObjectRow;
@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
 
 /** The decisions about objects. Pure functions from rows to changes; {@code now} dates garbage. */
 final class ObjectDecisions {
@@ -53,17 +54,26 @@ final class ObjectDecisions {
       IndexView view, Bucket bucket, String key, Optional<String> versionId, boolean parts) {
     BucketDecisions.require(view, bucket);
     return VersionDecisions.find(view, bucket, key, versionId)
-        .map(row -> row.record(parts && row.parted() ? extents(view, bucket, row) : List.of()));
+        .map(row -> row.record(parts && row.parted() ? withoutData(view, bucket, row) : List.of()));
   }
 
   static List<Extent> extents(IndexView view, Bucket bucket, ObjectRow row) {
+    return extents(view, bucket, row, UnaryOperator.identity());
+  }
+
+  static List<Extent> withoutData(IndexView view, Bucket bucket, ObjectRow row) {
+    return extents(view, bucket, row, ExtentCodec::withoutInlineData);
+  }
+
+  private static List<Extent> extents(
+      IndexView view, Bucket bucket, ObjectRow row, UnaryOperator<byte[]> kept) {
     var extents = new ArrayList<Extent>(row.extents());
     row.forEachExtent(
         view,
         bucket.id(),
-        (key, extent) -> extents.add(ExtentCodec.decode(extent, row.sealedKey())));
+        (key, extent) -> extents.add(ExtentCodec.decode(kept.apply(extent), row.sealedKey())));
     if (extents.size() != row.extents()) {
-      throw new CorruptRowException("an object with missing extents");
+      throw ExtentReads.missing();
     }
     return extents;
   }
@@ -198,7 +208,7 @@ final class ObjectDecisions {
             draft.info().lastModified(),
             old.headers(),
             old.encryption(),
-            appended(view, bucket, row, added),
+            appended(view, bucket, row, added, draft.info()),
             List.of());
     var changed =
         new ObjectRow(
@@ -226,9 +236,12 @@ final class ObjectDecisions {
         extent.lastModified());
   }
 
-  /** Full-object CRCs are combined; other checksums become composite. */
+  /**
+   * Full-object CRCs are combined; other checksums become composite. The row of a paged object gets
+   * no composite value, which would need all extents, if the draft has none.
+   */
   private static Optional<Checksum> appended(
-      IndexView view, Bucket bucket, ObjectRow row, Extent added) {
+      IndexView view, Bucket bucket, ObjectRow row, Extent added, ObjectInfo draft) {
     var old = row.info();
     if (old.checksum().isEmpty() || added.checksum().isEmpty()) {
       return Optional.empty();
@@ -249,7 +262,12 @@ final class ObjectDecisions {
                   : ChecksumMath.combine(
                       before.algorithm(), before.value(), more.value(), added.plainLength())));
     }
-    var all = new ArrayList<>(extents(view, bucket, row));
+    if (before.isSealed()
+        || (row.extents() >= PagedObject.UNPAGED_MAX && draft.hasSealedChecksums())) {
+      return Optional.of(
+          new Checksum(before.algorithm(), Checksum.Type.COMPOSITE, Checksum.SEALED));
+    }
+    var all = new ArrayList<>(withoutData(view, bucket, row));
     all.add(added);
     return SealedChecksums.ofAll(before.algorithm(), Checksum.Type.COMPOSITE, all);
   }

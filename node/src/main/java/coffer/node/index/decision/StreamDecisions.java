@@ -102,7 +102,11 @@ final class StreamDecisions {
         cursor.seek(RowKeys.extent(bucket.id(), row.group(), afterNumber + 1));
         long bytes = 0;
         while (cursor.on(prefix) && extents.size() < streamsMax && bytes < bytesMax) {
-          extents.add(row.decode(cursor.value()));
+          extents.add(
+              row.decode(
+                  withoutData.isPresent()
+                      ? ExtentCodec.withoutInlineData(cursor.value())
+                      : cursor.value()));
           bytes += extents.getLast().plainLength();
           cursor.next();
         }

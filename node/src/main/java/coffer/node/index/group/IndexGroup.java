@@ -14,6 +14,7 @@ import coffer.node.index.database.PartialRead;
 import coffer.node.index.decision.CallDecisions;
 import coffer.node.index.decision.CommitKeys;
 import coffer.node.index.decision.Decision;
+import coffer.node.index.decision.ExtentReads;
 import coffer.node.index.decision.RestoreDecision;
 import coffer.node.index.group.BatchDecision.Request;
 import coffer.node.index.group.IndexGroupActor.Arrived;
@@ -23,6 +24,7 @@ import coffer.node.index.log.VoterTerm;
 import coffer.node.index.outbox.EventDecisions;
 import coffer.node.index.quota.GroupQuotas;
 import coffer.node.index.row.IndexView;
+import coffer.node.index.row.RowKeys;
 import coffer.node.peer.placement.PlacedBlob;
 import coffer.store.Failure;
 import coffer.store.StoreException;
@@ -325,7 +327,21 @@ public final class IndexGroup implements GroupReplica {
   }
 
   private IndexReply answer(IndexView view, IndexCall.Read call) {
-    return GroupQuotas.answers(call) ? quotas.answer(call) : CallDecisions.read(view, call);
+    return GroupQuotas.answers(call)
+        ? quotas.answer(call)
+        : orDeleted(call, CallDecisions.read(view, call));
+  }
+
+  /** A download goes on when its object is deleted. */
+  private IndexReply orDeleted(IndexCall.Read call, IndexReply reply) {
+    if (call instanceof IndexCall.ReadExtents(var query)
+        && reply instanceof IndexReply.ExtentRows page
+        && page.rows().isEmpty()) {
+      var group = RowKeys.extents(query.owner().bucket().id(), query.group());
+      return rows.readDeleted(group, view -> ExtentReads.page(view, query, /* deleted= */ true))
+          .orElse(page);
+    }
+    return reply;
   }
 
   /** The position that a follower's reads will wait for. */
@@ -358,7 +374,13 @@ public final class IndexGroup implements GroupReplica {
     if (!follows() || GroupQuotas.answers(call) || rows.applied().index() < position) {
       return CompletableFuture.completedStage(Optional.empty());
     }
-    return counted(() -> readNowOrSoon(call, view -> CallDecisions.readIfAt(view, call, position)))
+    return counted(
+            () ->
+                readNowOrSoon(
+                    call,
+                    view ->
+                        CallDecisions.readIfAt(view, call, position)
+                            .map(reply -> orDeleted(call, reply))))
         .exceptionallyCompose(
             failure ->
                 StageFailure.cause(failure) instanceof NotLeadingException

@@ -2,6 +2,7 @@ package coffer.node.index.record;
 
 import coffer.kms.envelope.SealedKey;
 import coffer.store.checksum.Checksum;
+import coffer.store.object.ObjectInfo.PartInfo;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -76,6 +77,11 @@ public record Extent(
   /** For a stream of an object, which nobody asks for its ETag. That may be an MD5. */
   public Extent withoutEtag() {
     return with(location, "", checksum);
+  }
+
+  /** As the API reports it. */
+  public PartInfo asPart() {
+    return new PartInfo(partNumber, plainLength, checksum);
   }
 
   /** For a caller that reads no data. */

@@ -3,7 +3,7 @@ package coffer.node.index.record;
 import coffer.kms.envelope.ChecksumKey;
 import coffer.store.checksum.Checksum;
 import coffer.store.checksum.ChecksumAlgorithm;
-import coffer.store.checksum.ChecksumMath;
+import coffer.store.checksum.ChecksumOfParts;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -83,13 +83,10 @@ public final class SealedChecksums {
     if (streams.stream().anyMatch(Extent::hasSealedChecksum)) {
       return Optional.of(new Checksum(algorithm, type, Checksum.SEALED));
     }
-    if (type == Checksum.Type.COMPOSITE) {
-      return Optional.of(new Checksum(algorithm, type, ChecksumMath.composite(algorithm, values)));
+    var sum = ChecksumOfParts.of(algorithm, type);
+    for (int at = 0; at < values.size(); at++) {
+      sum = sum.plus(values.get(at), streams.get(at).plainLength());
     }
-    var whole = values.getFirst();
-    for (int at = 1; at < values.size(); at++) {
-      whole = ChecksumMath.combine(algorithm, whole, values.get(at), streams.get(at).plainLength());
-    }
-    return Optional.of(new Checksum(algorithm, type, whole));
+    return Optional.of(sum.checksum());
   }
 }

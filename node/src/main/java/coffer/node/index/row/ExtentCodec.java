@@ -2,6 +2,7 @@ package coffer.node.index.row;
 
 import coffer.kms.envelope.SealedKey;
 import coffer.node.index.record.Extent;
+import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -114,6 +115,20 @@ public final class ExtentCodec {
     }
   }
 
+  /** The row of {@link Extent#withoutInlineData}, made without decoding the rest. */
+  public static byte[] withoutInlineData(byte[] row) {
+    int kept = beforeCiphertext(row);
+    if (kept == row.length) {
+      return row;
+    }
+    // The length of the ciphertext stands before it, in seven bits to a byte.
+    int lengthBytes =
+        Math.ceilDiv(Integer.SIZE - Integer.numberOfLeadingZeros(row.length - kept), 7);
+    var shortened = Arrays.copyOf(row, kept - lengthBytes + 1);
+    shortened[shortened.length - 1] = 0;
+    return shortened;
+  }
+
   /** Decodes only the sealed key; empty if the extent has that of its object or upload. */
   public static Optional<SealedKey> ownSealedKey(byte[] row) {
     var reader = new RowReader(row, VERSION);
@@ -125,7 +140,7 @@ public final class ExtentCodec {
   }
 
   /** Decodes only the length of the plaintext. */
-  static long plainLength(byte[] row) {
+  public static long plainLength(byte[] row) {
     var reader = new RowReader(row, VERSION);
     blob(reader);
     reader.count();

@@ -211,15 +211,7 @@ public record ObjectRow(
 
   /** Combines the row with its extents. */
   public ObjectRecord record(List<Extent> all) {
-    var parts =
-        parted
-            ? all.stream()
-                .map(
-                    extent ->
-                        new ObjectInfo.PartInfo(
-                            extent.partNumber(), extent.plainLength(), extent.checksum()))
-                .toList()
-            : List.<ObjectInfo.PartInfo>of();
+    var parts = parted ? all.stream().map(Extent::asPart).toList() : List.<ObjectInfo.PartInfo>of();
     return new ObjectRecord(
         new ObjectInfo(
             info.key(),

@@ -159,6 +159,11 @@ public final class RowKeys {
     return join(extents(bucketId, group), ByteBuffer.allocate(4).putInt(number).array());
   }
 
+  /** The key prefix of the group of an extent's row. */
+  public static byte[] extentsOf(byte[] rowKey) {
+    return Arrays.copyOf(rowKey, Math.min(rowKey.length, BUCKET_PREFIX_BYTES + ID_BYTES));
+  }
+
   /** The part number in the key of an extent's row. */
   public static int extentNumber(byte[] rowKey) {
     return ByteBuffer.wrap(rowKey).getInt(rowKey.length - 4);

@@ -2,7 +2,9 @@ package coffer.node.object.hold;
 
 import coffer.store.Failure;
 import coffer.store.StoreException;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -63,25 +65,21 @@ public final class ReadHolds {
     this.nanoTime = nanoTime;
   }
 
-  /** Holds the blobs from now until the source ends. The source fails if the hold expires. */
-  public <T> Source<T, NotUsed> during(List<String> blobIds, Source<T, NotUsed> source) {
-    return source.via(new HoldStage<>(add(blobIds)));
-  }
-
   /**
    * Holds the blobs until the result is closed.
    *
    * @param onExpiry must stop further reads, and must not block
    */
   public Hold hold(List<String> blobIds, Consumer<StoreException> onExpiry) {
-    var hold = add(blobIds);
+    var hold = open(blobIds);
     hold.start(onExpiry);
     return hold;
   }
 
-  private Hold add(List<String> blobIds) {
-    blobIds.forEach(id -> uses.merge(id, Use.FIRST, (use, _) -> use.plus(1)));
-    var hold = new Hold(blobIds);
+  /** Holds the blobs for a source that has yet to be given to {@link Hold#during}. */
+  public Hold open(List<String> blobIds) {
+    var hold = new Hold();
+    hold.add(blobIds);
     holds.add(hold);
     return hold;
   }
@@ -124,13 +122,31 @@ public final class ReadHolds {
 
   /** The hold of one read on its blobs. */
   public final class Hold implements AutoCloseable {
-    private final List<String> blobIds;
+    @GuardedBy("this")
+    private final List<String> blobIds = new ArrayList<>();
+
+    private final CompletableFuture<Void> released = new CompletableFuture<>();
     private final long createdAt = nanoTime.getAsLong();
     private final CompletableFuture<StoreException> expiry = new CompletableFuture<>();
     private volatile boolean started;
 
-    private Hold(List<String> blobIds) {
-      this.blobIds = blobIds;
+    private Hold() {}
+
+    /** Holds further blobs, unless the hold has been released. */
+    public synchronized void add(List<String> more) {
+      if (!released.isDone()) {
+        more.forEach(id -> uses.merge(id, Use.FIRST, (use, _) -> use.plus(1)));
+        blobIds.addAll(more);
+      }
+    }
+
+    /** Ties the hold to a source, which fails if the hold expires. */
+    public <T> Source<T, NotUsed> during(Source<T, NotUsed> source) {
+      return source.via(new HoldStage<>(this));
+    }
+
+    public CompletableFuture<Void> released() {
+      return released.copy();
     }
 
     /** Notes that the read is running. The listener is called at once if it is too late. */
@@ -143,7 +159,7 @@ public final class ReadHolds {
       return expiry.isDone();
     }
 
-    private boolean isOverdue(long now) {
+    private synchronized boolean isOverdue(long now) {
       return blobIds.stream().anyMatch(id -> uses.getOrDefault(id, Use.FIRST).isOverdue(now));
     }
 
@@ -151,8 +167,9 @@ public final class ReadHolds {
       expiry.complete(new StoreException(Failure.UNAVAILABLE, why));
     }
 
-    private void release() {
+    private synchronized void release() {
       if (holds.remove(this)) {
+        released.complete(null);
         blobIds.forEach(id -> uses.computeIfPresent(id, (_, use) -> use.plus(-1)));
       }
     }

@@ -96,7 +96,8 @@ final class IndexClientTest {
   }
 
   private static IndexCall.Find find(Bucket bucket, String key) {
-    return new IndexCall.Find(bucket, key, Optional.empty(), Optional.empty(), Optional.empty());
+    return new IndexCall.Find(
+        bucket, key, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   @Test

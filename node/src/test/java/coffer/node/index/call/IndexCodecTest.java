@@ -13,11 +13,13 @@ import coffer.node.index.call.IndexCodec.MalformedCallException;
 import coffer.node.index.log.VoterTerm;
 import coffer.node.index.record.CompletionKeys;
 import coffer.node.index.record.Extent;
+import coffer.node.index.record.ExtentQuery;
 import coffer.node.index.record.Garbage;
 import coffer.node.index.record.Judged;
 import coffer.node.index.record.NewKeys;
 import coffer.node.index.record.NewStreams;
 import coffer.node.index.record.ObjectRecord;
+import coffer.node.index.record.PagedObject;
 import coffer.node.index.record.Samples;
 import coffer.node.index.record.SealingProgress;
 import coffer.node.index.record.StreamKey;
@@ -211,7 +213,19 @@ final class IndexCodecTest {
         new IndexCall.Restore(new byte[] {1, 2}),
         new IndexCall.FindBucket("general"),
         new IndexCall.ListBuckets("000000000000", "after", 10),
-        new IndexCall.Find(bucket, "k", Optional.of(true), Optional.of("null"), Optional.of(true)),
+        new IndexCall.Find(
+            bucket,
+            "k",
+            Optional.of(true),
+            Optional.of("null"),
+            Optional.of(true),
+            Optional.of(true)),
+        new IndexCall.ReadExtents(
+            new ExtentQuery(
+                StreamOwner.version(bucket, "k", "null"),
+                Samples.id(1),
+                object().extents().getFirst().sealedKey(),
+                new ExtentQuery.Span(1, 20, 3, Long.MAX_VALUE, 4096))),
         new IndexCall.ListVersions(
             new Objects.VersionQuery(bucket, "p", "/", "a", Optional.of("null"), 5)),
         new IndexCall.ListObjects(new Objects.ListQuery(bucket, "p", "/", "a", 5, true)),
@@ -240,6 +254,15 @@ final class IndexCodecTest {
         new IndexReply.Elsewhere("objects"),
         new IndexReply.Info(Samples.info("k", 5, "e")),
         new IndexReply.Found(Optional.of(object())),
+        new IndexReply.Paged(
+            new PagedObject(
+                object(),
+                Samples.id(1),
+                object().extents().getFirst().sealedKey(),
+                2,
+                List.of(1, 3))),
+        new IndexReply.ExtentRows(
+            List.of(new byte[] {1}), object().extents().getFirst().sealedKey(), true),
         new IndexReply.Stored(Optional.of("0123456789abcdef")),
         new IndexReply.Deleted(new Objects.Deletion(true, Optional.empty(), true)),
         new IndexReply.VersionPage(
@@ -410,6 +433,7 @@ final class IndexCodecTest {
             Samples.bucket("general", 2),
             "k",
             Optional.of(true),
+            Optional.empty(),
             Optional.empty(),
             Optional.empty());
     var tree = (ObjectNode) mapper.readTree(IndexCodec.encode(find, Optional.empty()));

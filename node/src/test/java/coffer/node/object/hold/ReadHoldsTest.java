@@ -64,9 +64,10 @@ final class ReadHoldsTest {
 
   @Test
   void everyEndOfAStreamReleasesItsBlobs() throws InterruptedException {
-    var completing = holds.during(List.of("a"), Source.single(1));
-    var cancelled = holds.during(List.of("b"), Source.repeat(1)).take(3);
-    var failing = holds.during(List.of("c"), Source.<Integer>failed(new IllegalStateException()));
+    var completing = holds.open(List.of("a")).during(Source.single(1));
+    var cancelled = holds.open(List.of("b")).during(Source.repeat(1)).take(3);
+    var failing =
+        holds.open(List.of("c")).during(Source.<Integer>failed(new IllegalStateException()));
     assertEquals(Set.copyOf(GARBAGE), holds.spare(GARBAGE));
     List.of(completing, cancelled, failing).forEach(source -> source.run(SYSTEM));
     while (holds.spared() > 0) {
@@ -80,7 +81,8 @@ final class ReadHoldsTest {
     var running = new CompletableFuture<Integer>();
     var ended =
         holds
-            .during(List.of("a"), Source.repeat(1))
+            .open(List.of("a"))
+            .during(Source.repeat(1))
             .map(running::complete)
             .mapAsync(1, _ -> new CompletableFuture<Integer>())
             .run(SYSTEM);
@@ -96,7 +98,7 @@ final class ReadHoldsTest {
   @Test
   void sourceThatIsNotRunLosesItsHoldAndReadsNothing() {
     var read = new CompletableFuture<Integer>();
-    var source = holds.during(List.of("a"), Source.repeat(1).map(read::complete));
+    var source = holds.open(List.of("a")).during(Source.repeat(1).map(read::complete));
     reviewAfter(ReadHolds.START_MAX);
     reviewAfter(ReadHolds.REVIEW_INTERVAL);
     assertEquals(Set.of(), holds.spare(GARBAGE));

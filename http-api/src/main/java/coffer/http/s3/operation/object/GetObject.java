@@ -5,7 +5,6 @@ import coffer.http.s3.header.ReadConditions;
 import coffer.http.s3.header.ResponseHeaders;
 import coffer.http.s3.operation.S3Operation;
 import coffer.http.s3.operation.object.ObjectRead.Found;
-import coffer.http.s3.operation.object.ObjectRead.SelectedBytes;
 import coffer.http.wire.S3Response;
 import coffer.store.bucket.Bucket;
 import coffer.store.object.ObjectInfo;

@@ -22,6 +22,7 @@ import coffer.store.checksum.Checksum;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.ObjectInfo.PartInfo;
 import coffer.store.object.Objects;
+import coffer.store.object.Objects.Described;
 import coffer.store.text.XmlWriter;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -106,35 +107,83 @@ public final class GetObjectAttributes implements S3Operation {
     var marker =
         NumberParameters.marker("part-number-marker", headers.first("x-amz-part-number-marker"));
     var key = ObjectKeys.of(request);
-    var looked =
-        objects
-            .infoWithParts(bucket, key, version)
-            .thenCompose(found -> objects.describe(bucket, version, found));
-    return NotFound.require(access, call, bucket, key, version, looked)
+    return NotFound.require(access, call, bucket, key, version, objects.find(bucket, key, version))
         .thenCompose(
             object -> {
               var info = object.info();
               call.requireSignatureFor(info.encryption().algorithm());
               CustomerKeyRules.requireToRead(info.encryption(), call.requester().customerKey());
-              boolean summed =
-                  requested.contains(Attribute.Checksum)
-                      || requested.contains(Attribute.ObjectParts);
-              return summed && (info.checksum().isPresent() || info.hasSealedChecksums())
-                  ? access
-                      .authorizeChecksums(call, bucket, key, info.encryption())
-                      .thenCompose(
-                          _ -> object.withChecksums(0, info.size(), call.requester(bucket)))
-                  : CompletableFuture.completedStage(info);
-            })
-        .thenApply(
-            info ->
-                S3Response.xml(200, xml(bucket, info, requested, marker, maxParts))
-                    .with("Last-Modified", HttpDates.header(info.lastModified()))
-                    .withAll(VersionIds.ofRead(bucket, info)));
+              // One more than a page tells whether further ones follow.
+              int partsMax = requested.contains(Attribute.ObjectParts) ? maxParts + 1 : 0;
+              return shown(
+                      call,
+                      bucket,
+                      object,
+                      requested.contains(Attribute.Checksum),
+                      marker,
+                      partsMax)
+                  .thenApply(
+                      shown ->
+                          S3Response.xml(
+                                  200,
+                                  xml(
+                                      bucket,
+                                      shown,
+                                      object.partCount(),
+                                      requested,
+                                      marker,
+                                      maxParts))
+                              .with("Last-Modified", HttpDates.header(info.lastModified()))
+                              .withAll(VersionIds.ofRead(bucket, info)));
+            });
   }
 
+  /** The metadata with the parts after the marker, and with those checksums open that are shown. */
+  private CompletionStage<ObjectInfo> shown(
+      S3Call call,
+      Bucket bucket,
+      Described object,
+      boolean withChecksum,
+      int marker,
+      int partsMax) {
+    var info = object.info();
+    return object
+        .parts(marker, partsMax)
+        .thenApply(parts -> info.withChecksums(info.checksum(), parts))
+        .thenCompose(
+            listed -> {
+              if ((!withChecksum && partsMax == 0)
+                  || (info.checksum().isEmpty() && !listed.hasSealedChecksums())) {
+                return CompletableFuture.completedFuture(listed);
+              }
+              var requester = call.requester(bucket);
+              return access
+                  .authorizeChecksums(call, bucket, info.key(), info.encryption())
+                  .thenCompose(
+                      _ ->
+                          withChecksum
+                              ? object.openChecksum(requester)
+                              : CompletableFuture.completedFuture(info.checksum()))
+                  .thenCompose(
+                      whole ->
+                          listed.hasSealedChecksums()
+                              ? object
+                                  .openParts(marker, partsMax, requester)
+                                  .thenApply(parts -> info.withChecksums(whole, parts))
+                              : CompletableFuture.completedFuture(listed.withChecksum(whole)));
+            });
+  }
+
+  /**
+   * @param info with at least a page of the parts after the marker, and one more if there is one
+   */
   static byte[] xml(
-      Bucket bucket, ObjectInfo info, Set<Attribute> requested, int marker, int maxParts) {
+      Bucket bucket,
+      ObjectInfo info,
+      int partCount,
+      Set<Attribute> requested,
+      int marker,
+      int maxParts) {
     var xml = XmlWriter.document("GetObjectAttributesResponse");
     if (requested.contains(Attribute.ETag)) {
       xml.text("ETag", info.etag());
@@ -148,8 +197,8 @@ public final class GetObjectAttributes implements S3Operation {
               .map(of -> new Checksum(of.algorithm(), of.type(), of.value().split("-", 2)[0])));
       xml.close();
     }
-    if (requested.contains(Attribute.ObjectParts) && !info.parts().isEmpty()) {
-      parts(xml, bucket, info, marker, maxParts);
+    if (requested.contains(Attribute.ObjectParts) && partCount > 0) {
+      parts(xml, bucket, info, partCount, marker, maxParts);
     }
     if (requested.contains(Attribute.StorageClass)) {
       xml.text("StorageClass", StorageClasses.of(bucket, info.headers()));
@@ -161,9 +210,9 @@ public final class GetObjectAttributes implements S3Operation {
   }
 
   private static void parts(
-      XmlWriter xml, Bucket bucket, ObjectInfo info, int marker, int maxParts) {
+      XmlWriter xml, Bucket bucket, ObjectInfo info, int partCount, int marker, int maxParts) {
     xml.open("ObjectParts");
-    xml.text("PartsCount", Integer.toString(info.parts().size()));
+    xml.text("PartsCount", Integer.toString(partCount));
     // General purpose buckets list the parts only if the object has a composite checksum.
     if (bucket.kind() == BucketKind.DIRECTORY
         || info.checksum().filter(of -> of.type() == Checksum.Type.COMPOSITE).isPresent()) {

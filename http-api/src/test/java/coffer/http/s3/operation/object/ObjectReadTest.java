@@ -2,12 +2,13 @@ package coffer.http.s3.operation.object;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import coffer.http.s3.operation.object.ObjectRead.SelectedBytes;
+import coffer.policy.Principal;
 import coffer.store.checksum.Checksum;
 import coffer.store.checksum.ChecksumAlgorithm;
 import coffer.store.encryption.ObjectEncryption;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.ObjectInfo.PartInfo;
+import coffer.store.object.Requester;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +43,13 @@ final class ObjectReadTest {
             parts);
 
     var selected =
-        SelectedBytes.of(Fixtures.headers("range", "bytes=" + range), Fixtures.query(), info);
+        SelectedBytes.of(
+                Fixtures.headers("range", "bytes=" + range),
+                Fixtures.query(),
+                () -> info,
+                Optional.of(Requester.of(Principal.root(Fixtures.ACCOUNT))))
+            .toCompletableFuture()
+            .join();
 
     assertEquals(expected, selected.checksum().map(Checksum::value).orElse("none"));
   }
