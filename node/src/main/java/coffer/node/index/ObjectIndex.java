@@ -131,8 +131,8 @@ public interface ObjectIndex {
   CompletionStage<Optional<ObjectInfo>> info(Bucket bucket, String key, Optional<String> versionId);
 
   /**
-   * As {@link #find}, but with only the last extents of an object that has many. Needs feature
-   * level 6.
+   * As {@link #find}, but with only the last extents of an object that has many. The others can be
+   * read from feature level 6 on.
    */
   CompletionStage<Optional<FoundObject>> findPaged(
       Bucket bucket, String key, Optional<String> versionId);

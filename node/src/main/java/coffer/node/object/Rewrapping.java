@@ -124,7 +124,7 @@ record Rewrapping(
   }
 
   private StreamOwner owner(ObjectInfo object) {
-    return StreamOwner.version(bucket, key, object.versionId().orElse("null"));
+    return StreamOwner.of(bucket, object);
   }
 
   /** The caller chose the new encryption for an object that may have been replaced since. */

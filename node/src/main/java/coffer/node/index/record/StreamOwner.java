@@ -1,6 +1,7 @@
 package coffer.node.index.record;
 
 import coffer.store.bucket.Bucket;
+import coffer.store.object.ObjectInfo;
 import java.util.Optional;
 
 /**
@@ -11,6 +12,11 @@ import java.util.Optional;
  */
 public record StreamOwner(
     Bucket bucket, String key, Optional<String> versionId, Optional<String> uploadId) {
+  /** This version of an object, whether or not it is the current one. */
+  public static StreamOwner of(Bucket bucket, ObjectInfo object) {
+    return version(bucket, object.key(), object.versionId().orElse("null"));
+  }
+
   public static StreamOwner version(Bucket bucket, String key, String versionId) {
     return object(bucket, key, Optional.of(versionId));
   }

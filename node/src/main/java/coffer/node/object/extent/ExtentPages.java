@@ -25,8 +25,7 @@ final class ExtentPages {
   ExtentPages(ObjectIndex index, Bucket bucket, PagedObject object) {
     this.index = index;
     this.object = object;
-    owner =
-        StreamOwner.version(bucket, object.info().key(), object.info().versionId().orElse("null"));
+    owner = StreamOwner.of(bucket, object.info());
     sealedKey = object.sealedKey();
   }
 

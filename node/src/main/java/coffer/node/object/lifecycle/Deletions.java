@@ -6,8 +6,12 @@ import coffer.kms.stage.Reason;
 import coffer.kms.stage.StageFailure;
 import coffer.node.index.ObjectIndex;
 import coffer.node.index.record.Extent;
+import coffer.node.index.record.FoundObject;
 import coffer.node.index.record.Judged;
 import coffer.node.index.record.ObjectRecord;
+import coffer.node.index.record.PagedObject;
+import coffer.node.index.record.StreamOwner;
+import coffer.node.index.record.StreamPage;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
@@ -147,24 +151,52 @@ record Deletions(ObjectIndex index, Bucket bucket, LifecycleProgress progress) {
   private CompletionStage<Optional<Deletion>> prepare(
       String key, Optional<String> versionId, String latest, Predicate<ObjectInfo> still) {
     return index
-        .find(bucket, key, versionId)
-        .thenApply(
+        .findPaged(bucket, key, versionId)
+        .thenCompose(
             found ->
                 found
                     .filter(object -> still.test(object.info()))
-                    .map(object -> expiry(key, versionId, like(object), judged(object, latest))));
+                    .map(
+                        object ->
+                            firstStream(object)
+                                .thenApply(
+                                    stream ->
+                                        Optional.of(
+                                            expiry(
+                                                key,
+                                                versionId,
+                                                like(object),
+                                                judged(object, stream, latest)))))
+                    .orElseGet(() -> completedStage(Optional.empty())));
   }
 
-  private Judged judged(ObjectRecord object, String latest) {
+  /** Empty text if it has none, or has been replaced since it was found. */
+  private CompletionStage<String> firstStream(FoundObject object) {
+    CompletionStage<List<Extent>> first =
+        switch (object) {
+          case ObjectRecord record -> completedStage(record.extents());
+          case PagedObject paged ->
+              index
+                  .streamsWithoutData(StreamOwner.of(bucket, paged.info()), 0, 1)
+                  .thenApply(
+                      page ->
+                          page.filter(found -> found.group().equals(paged.group()))
+                              .map(StreamPage::extents)
+                              .orElse(List.of()));
+        };
+    return first.thenApply(extents -> extents.isEmpty() ? "" : extents.getFirst().streamId());
+  }
+
+  private Judged judged(FoundObject object, String firstStream, String latest) {
     return new Judged(
         bucket.version(),
         object.info().lastModified(),
         object.info().headers().getOrDefault(TagSet.HEADER, ""),
-        object.extents().stream().findFirst().map(Extent::streamId).orElse(""),
+        firstStream,
         latest);
   }
 
-  private static WriteCondition like(ObjectRecord object) {
+  private static WriteCondition like(FoundObject object) {
     return new WriteCondition(
         Optional.of(object.info().etag()),
         false,

@@ -10,6 +10,8 @@ import coffer.node.index.MemoryIndex;
 import coffer.node.index.ObjectIndex;
 import coffer.node.index.call.IndexCall;
 import coffer.node.index.database.IndexRows;
+import coffer.node.index.record.Extent;
+import coffer.node.index.record.PagedObject;
 import coffer.node.index.record.Samples;
 import coffer.store.Failure;
 import coffer.store.StoreException;
@@ -117,6 +119,23 @@ final class LifecycleRunTest {
       put(bucket, key(i));
     }
     return bucket;
+  }
+
+  @Test
+  void objectWithManyExtentsExpires() {
+    var bucket = bucket("logs", DUE, 0);
+    var extents =
+        IntStream.rangeClosed(1, 2 * PagedObject.UNPAGED_MAX)
+            .mapToObj(number -> Samples.extent(number, ++streams, 3, Samples.inline("abc")));
+    get(
+        index.put(
+            bucket,
+            Samples.object("log", "e", extents.toArray(Extent[]::new)),
+            WriteCondition.NONE));
+
+    start().run();
+
+    assertEquals(List.of(), left(bucket));
   }
 
   private Bucket versioned(String action) {
