@@ -78,8 +78,8 @@ public record BucketConfiguration(
 
   /** See {@link Bucket#documentLength}. */
   long documentLength() {
-    long length =
-        policy.orElse("").length() + lifecycle.orElse("").length() + cors.orElse("").length();
+    long length = policy.orElse("").length();
+    length += lifecycle.orElse("").length() + cors.orElse("").length();
     for (var document : documents.values()) {
       length += document.length();
     }

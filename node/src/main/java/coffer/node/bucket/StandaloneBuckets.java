@@ -7,7 +7,7 @@ import coffer.node.index.ObjectIndex;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.SequencedMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -102,7 +102,7 @@ public final class StandaloneBuckets implements BucketActors {
     private final SessionHost host;
 
     /** Least recently asked first. */
-    private final SequencedMap<String, Child> children = new LinkedHashMap<>();
+    private final Map<String, Child> children = new LinkedHashMap<>();
 
     private Parent(
         ActorContext<Errand> context,
@@ -139,7 +139,9 @@ public final class StandaloneBuckets implements BucketActors {
       var actor = present == null ? made(bucket) : present.actor;
       children.put(bucket, new Child(actor, System.nanoTime()));
       if (children.size() > activeMax) {
-        context.stop(children.pollFirstEntry().getValue().actor);
+        var eldest = children.values().iterator();
+        context.stop(eldest.next().actor);
+        eldest.remove();
       }
       return actor;
     }

@@ -164,7 +164,7 @@ public final class BucketCodec {
     }
     var sum = new CRC32C();
     sum.update(row);
-    return reader.number() << Integer.SIZE | sum.getValue();
+    return (reader.number() << Integer.SIZE) | sum.getValue();
   }
 
   /** Decodes only the bucket's id. */
