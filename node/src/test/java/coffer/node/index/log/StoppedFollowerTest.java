@@ -43,7 +43,7 @@ final class StoppedFollowerTest {
     }
   }
 
-  private static LogAppender appender(RaftServer server, String follower) throws Exception {
+  static LogAppender appender(RaftServer server, String follower) throws Exception {
     var division = server.getDivision(server.getGroupIds().iterator().next());
     var role = field(division, "role");
     var state = ((AtomicReference<?>) field(role, "leaderState")).get();

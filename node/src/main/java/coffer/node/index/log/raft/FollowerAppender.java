@@ -14,8 +14,8 @@ import org.apache.ratis.server.raftlog.RaftLogIOException;
 
 /**
  * A log appender that waits for its own log's truncation, polls a follower less often while that
- * installs a snapshot, sends fewer heartbeats to a listener that has nothing to learn, and sends
- * each {@link CommitNotice} and {@link EntryRepetition}.
+ * installs a snapshot, sends fewer heartbeats to a listener that has nothing to learn, sends each
+ * {@link CommitNotice} and {@link EntryRepetition}, and ends a {@link StalledStream}.
  */
 final class FollowerAppender extends GrpcLogAppender {
   private static final long SNAPSHOT_PAUSE_MS = 50;
@@ -26,6 +26,7 @@ final class FollowerAppender extends GrpcLogAppender {
   private final CommitNotice notice = new CommitNotice();
   private final EntryRepetition repetition = new EntryRepetition();
 
+  private final StalledStream stalled = new StalledStream();
   private long lastAsked = System.nanoTime() - SNAPSHOT_PAUSE_MS * 1_000_000;
 
   FollowerAppender(
@@ -60,6 +61,12 @@ final class FollowerAppender extends GrpcLogAppender {
    */
   @Override
   public boolean shouldSendAppendEntries() {
+    var follower = getFollower();
+    long silentMs = follower.getLastRpcResponseTime().elapsedTimeMs();
+    if (stalled.isDue(
+        follower.getMatchIndex(), getRaftLog().getNextIndex() - 1, silentMs, System.nanoTime())) {
+      StalledStream.cancel(this);
+    }
     return notice.isDue(getFollower().getMatchIndex(), getFollower().getCommitIndex())
         || hasAppendEntries()
         || getHeartbeatWaitTimeMs() <= 0;
@@ -76,7 +83,11 @@ final class FollowerAppender extends GrpcLogAppender {
     repeatIfUnacknowledged();
     long matched = getFollower().getMatchIndex();
     if (!notice.isDue(matched, getFollower().getCommitIndex())) {
-      return super.newAppendEntriesRequest(call, heartbeat);
+      var request = super.newAppendEntriesRequest(call, heartbeat);
+      if (request != null && request.getEntriesCount() > 0) {
+        stalled.sending(matched, System.nanoTime());
+      }
+      return request;
     }
     notice.sent(Math.min(matched, getRaftLog().getLastCommittedIndex()));
     return getLeaderState()
