@@ -3,7 +3,7 @@ package coffer.http.s3.header;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.LifecycleConfiguration.Rule;
-import coffer.store.bucket.LifecycleRules;
+import coffer.store.object.LifecycleRules;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.Uploads.Upload;
 import coffer.store.text.PercentCoding;

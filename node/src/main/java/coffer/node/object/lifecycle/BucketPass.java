@@ -2,7 +2,7 @@ package coffer.node.object.lifecycle;
 
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.LifecycleConfiguration.Rule;
-import coffer.store.bucket.LifecycleRules;
+import coffer.store.object.LifecycleRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package coffer.node.object.lifecycle;
 
 import coffer.store.bucket.LifecycleConfiguration.Rule;
-import coffer.store.bucket.LifecycleRules;
+import coffer.store.object.LifecycleRules;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.Uploads;
 import java.time.Duration;

@@ -1,10 +1,11 @@
-package coffer.store.bucket;
+package coffer.store.object;
 
 import coffer.policy.ParsedDocuments;
 import coffer.store.StoreException;
+import coffer.store.bucket.Bucket;
+import coffer.store.bucket.LifecycleConfiguration;
 import coffer.store.bucket.LifecycleConfiguration.Rule;
-import coffer.store.object.ObjectInfo;
-import coffer.store.object.TagSet;
+import coffer.store.bucket.RulesByPrefix;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
