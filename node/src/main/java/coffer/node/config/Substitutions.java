@@ -9,7 +9,6 @@ import com.typesafe.config.ConfigValue;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -31,7 +30,7 @@ final class Substitutions {
       Pattern.compile("#.*|\"(?:[^\"\\\\]++|\\\\.)*+\"|\\$\\{\\??([^}]++)}");
 
   private final ConfigObject root;
-  private final Map<ConfigValue, Double> sizes = new IdentityHashMap<>();
+  private final IdentityHashMap<ConfigValue, Double> sizes = new IdentityHashMap<>();
   private final Set<ConfigValue> begun = Collections.newSetFromMap(new IdentityHashMap<>());
 
   private Substitutions(ConfigObject root) {
