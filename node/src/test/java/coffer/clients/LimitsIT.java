@@ -50,7 +50,7 @@ final class LimitsIT {
   @Tag("slow")
   @EnabledIfSystemProperty(named = SENDERS, matches = "\\d+")
   void anotherAccountStaysFast() throws Exception {
-    System.out.println(run(0, "Latency"));
+    run(0, "Latency");
   }
 
   private String run(int turn, String... classes) throws Exception {
@@ -70,6 +70,7 @@ final class LimitsIT {
       var output =
           new PythonScript(SCRIPT, variables, List.of(classes)).run(server, server.endpoint());
       assertTrue(output.contains("Ran "), output);
+      System.out.println(output);
       return output;
     }
   }
