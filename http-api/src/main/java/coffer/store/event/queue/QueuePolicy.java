@@ -1,5 +1,6 @@
 package coffer.store.event.queue;
 
+import coffer.policy.ParsedDocuments;
 import coffer.policy.PolicyDocument;
 import coffer.policy.PolicyEvaluator;
 import coffer.policy.PolicyRules;
@@ -40,6 +41,8 @@ public final class QueuePolicy {
               resource -> false, "ChangeMessageVisibilityBatch DeleteMessageBatch SendMessageBatch")
           .build();
 
+  private static final ParsedDocuments<PolicyDocument> POLICIES = ParsedDocuments.policies();
+
   private final String account;
   private final Map<String, String> tags;
   private final Optional<PolicyDocument> policy;
@@ -53,7 +56,7 @@ public final class QueuePolicy {
   /** Parses the policy of a stored queue. */
   public static QueuePolicy of(Queue queue) {
     var policy = Optional.of(queue.settings().policy()).filter(json -> !json.isEmpty());
-    return new QueuePolicy(queue.account(), queue.tags(), policy.map(PolicyDocument::parse));
+    return new QueuePolicy(queue.account(), queue.tags(), policy.map(POLICIES::of));
   }
 
   /** For calls about the account, or about a queue of it that does not exist. */

@@ -139,7 +139,7 @@ public final class PendingDeletions {
       return;
     }
     var scheduled = new HashMap<String, Long>();
-    for (var key : keys.allKeys()) {
+    for (var key : keys.keysPendingDeletion()) {
       var date = key.value().deletionMillis();
       if (date != null && key.value().spec() == KeySpec.SYMMETRIC_DEFAULT) {
         scheduled.put(key.value().arn(), date);
