@@ -43,7 +43,7 @@ public final class BucketActor {
   public static final int ACTIVE_MAX = (int) (Runtime.getRuntime().maxMemory() / (32 << 10));
 
   /** Longer documents may not fit into a message of 256 KiB to another node. */
-  private static final long SENT_LENGTH_MAX = 200_000;
+  public static final long SENT_LENGTH_MAX = 200_000;
 
   /** Limit of waiting messages; further ones are refused with SlowDown. */
   static final int WAITING_MAX = 1000;

@@ -52,6 +52,11 @@ public final class ShardedBuckets implements Buckets {
 
     void tell(String bucket, Command message);
 
+    /** Whether a bucket fits into a message to its actor. */
+    default boolean carries(Bucket bucket) {
+      return true;
+    }
+
     /** Whether there is evidence, from after the call, that no bucket has a second actor. */
     CompletionStage<Boolean> exclusive();
   }
@@ -145,7 +150,7 @@ public final class ShardedBuckets implements Buckets {
 
   private CompletionStage<Optional<Bucket>> replaceSupported(Bucket changed) {
     leases.drop(changed.name());
-    if (heldElsewhere(changed.name())) {
+    if (heldElsewhere(changed.name()) || !actors.carries(changed)) {
       return settled(changed.name(), index.replaceBucket(changed));
     }
     return unlessSilent(
@@ -162,7 +167,7 @@ public final class ShardedBuckets implements Buckets {
     }
     return unlessSilent(
             bucket.name(),
-            change(bucket.name(), self -> new BucketActor.Delete(bucket, self)),
+            change(bucket.name(), self -> new BucketActor.Delete(bucket.outline(), self)),
             () ->
                 settled(
                     bucket.name(),

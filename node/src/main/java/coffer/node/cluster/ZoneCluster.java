@@ -15,6 +15,7 @@ import coffer.node.peer.PeerHandler.Answer;
 import coffer.node.peer.PeerServer;
 import coffer.node.peer.tls.NodeTls;
 import coffer.store.Failure;
+import coffer.store.bucket.Bucket;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
 import java.time.Clock;
@@ -239,6 +240,11 @@ public final class ZoneCluster implements BucketActors, AutoCloseable {
       answer.complete(AWAY);
     }
     return answer;
+  }
+
+  @Override
+  public boolean carries(Bucket bucket) {
+    return bucket.documentLength() <= BucketActor.SENT_LENGTH_MAX;
   }
 
   @Override
