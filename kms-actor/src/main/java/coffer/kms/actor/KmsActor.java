@@ -281,10 +281,7 @@ public final class KmsActor {
   }
 
   static DataKey opened(byte[] key, byte[] wrapped, KeyBinding binding) {
-    var plain = KeyWrap.unwrap(key, wrapped, binding.bytes());
-    var dataKey = DataKey.copyOf(plain);
-    Arrays.fill(plain, (byte) 0);
-    return dataKey;
+    return KeyWrap.unwrapAll(key, List.of(wrapped), List.of(binding)).getFirst();
   }
 
   private static void refuse(Use use, KmsException error) {

@@ -5,6 +5,7 @@ import coffer.kms.envelope.ChecksumKey;
 import coffer.kms.envelope.DataKey;
 import coffer.kms.envelope.DataKeys;
 import coffer.kms.envelope.KeyBinding;
+import coffer.kms.envelope.KeyWrap;
 import coffer.kms.envelope.SealedKey;
 import coffer.kms.envelope.TamperedException;
 import coffer.kms.key.KmsException;
@@ -79,10 +80,19 @@ public final class KmsActorClient implements DataKeys {
   @Override
   public CompletionStage<DataKey> open(
       SealedKey under, byte[] wrapped, KeyBinding binding, Principal caller) {
-    var here = openedHere(under, wrapped, binding, caller);
+    var here = openedHere(under, List.of(wrapped), List.of(binding), caller);
+    return here.isPresent()
+        ? CompletableFuture.completedFuture(here.get().getFirst())
+        : ask(replyTo -> new KmsActor.Open(under, wrapped, binding, caller, replyTo));
+  }
+
+  @Override
+  public CompletionStage<List<DataKey>> openAll(
+      SealedKey under, List<byte[]> wrapped, List<KeyBinding> bindings, Principal caller) {
+    var here = openedHere(under, wrapped, bindings, caller);
     return here.isPresent()
         ? CompletableFuture.completedFuture(here.get())
-        : ask(replyTo -> new KmsActor.Open(under, wrapped, binding, caller, replyTo));
+        : DataKeys.super.openAll(under, wrapped, bindings, caller);
   }
 
   @Override
@@ -111,14 +121,14 @@ public final class KmsActorClient implements DataKeys {
    * Decrypts with a cached key; empty if the key is not cached or any check fails, in which case
    * the actor reports the cause.
    */
-  private Optional<DataKey> openedHere(
-      SealedKey under, byte[] wrapped, KeyBinding binding, Principal caller) {
+  private Optional<List<DataKey>> openedHere(
+      SealedKey under, List<byte[]> wrapped, List<KeyBinding> bindings, Principal caller) {
     var key = opened.getForDecryption(Slot.of(under, caller), clock.instant());
     if (key.isEmpty() || !keys.mayRead(under, caller)) {
       return Optional.empty();
     }
     try {
-      return Optional.of(KmsActor.opened(key.get(), wrapped, binding));
+      return Optional.of(KeyWrap.unwrapAll(key.get(), wrapped, bindings));
     } catch (TamperedException refused) {
       return Optional.empty();
     }

@@ -1,8 +1,10 @@
 package coffer.kms.envelope;
 
 import coffer.policy.Principal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -31,6 +33,24 @@ public interface DataKeys {
   /** Decrypts a data key created by {@link #issue}, under the same rules. */
   CompletionStage<DataKey> open(
       SealedKey under, byte[] wrapped, KeyBinding binding, Principal caller);
+
+  /**
+   * As {@link #open}, for several data keys under one sealed key.
+   *
+   * @param bindings in the order of the keys
+   */
+  default CompletionStage<List<DataKey>> openAll(
+      SealedKey under, List<byte[]> wrapped, List<KeyBinding> bindings, Principal caller) {
+    // One after another, since only the first may have to ask KMS.
+    var opened = new ArrayList<DataKey>(wrapped.size());
+    CompletionStage<?> done = CompletableFuture.completedFuture(null);
+    for (int at = 0; at < wrapped.size(); at++) {
+      var key = wrapped.get(at);
+      var binding = bindings.get(at);
+      done = done.thenCompose(_ -> open(under, key, binding, caller)).thenApply(opened::add);
+    }
+    return done.thenApply(_ -> opened);
+  }
 
   /**
    * Wraps an existing data key under another sealed key, as {@link #issue} does with a new one.

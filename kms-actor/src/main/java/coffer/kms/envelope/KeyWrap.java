@@ -2,7 +2,9 @@ package coffer.kms.envelope;
 
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
@@ -52,7 +54,8 @@ public final class KeyWrap {
     wrapped[0] = VERSION;
     System.arraycopy(nonce, 0, wrapped, NONCE_OFFSET, NONCE_BYTES);
     try {
-      Cipher cipher = cipher(Cipher.ENCRYPT_MODE, wrappingKey, nonce, authenticated);
+      Cipher cipher =
+          begin(AesGcm.newCipher(), Cipher.ENCRYPT_MODE, wrappingKey, nonce, authenticated);
       cipher.doFinal(key, 0, KEY_BYTES, wrapped, CIPHERTEXT_OFFSET);
       return wrapped;
     } catch (GeneralSecurityException e) {
@@ -65,13 +68,34 @@ public final class KeyWrap {
    *     differs from that of {@link #wrap}
    */
   public static byte[] unwrap(byte[] wrappingKey, byte[] wrapped, byte[] authenticated) {
+    return unwrap(AesGcm.newCipher(), wrappingKey, wrapped, authenticated);
+  }
+
+  /**
+   * As {@link #unwrap}, for data keys with their bindings. Making a cipher takes longer than using
+   * it, so they share one.
+   */
+  public static List<DataKey> unwrapAll(
+      byte[] wrappingKey, List<byte[]> wrapped, List<KeyBinding> bindings) {
+    Cipher cipher = AesGcm.newCipher();
+    var keys = new ArrayList<DataKey>(wrapped.size());
+    for (int at = 0; at < wrapped.size(); at++) {
+      byte[] plain = unwrap(cipher, wrappingKey, wrapped.get(at), bindings.get(at).bytes());
+      keys.add(DataKey.copyOf(plain));
+      Arrays.fill(plain, (byte) 0);
+    }
+    return keys;
+  }
+
+  private static byte[] unwrap(
+      Cipher cipher, byte[] wrappingKey, byte[] wrapped, byte[] authenticated) {
     checkKey(wrappingKey);
     if (wrapped.length != WRAPPED_BYTES || wrapped[0] != VERSION) {
       throw new TamperedException("the wrapped key is damaged or has an unknown version");
     }
     byte[] nonce = Arrays.copyOfRange(wrapped, NONCE_OFFSET, CIPHERTEXT_OFFSET);
     try {
-      return cipher(Cipher.DECRYPT_MODE, wrappingKey, nonce, authenticated)
+      return begin(cipher, Cipher.DECRYPT_MODE, wrappingKey, nonce, authenticated)
           .doFinal(wrapped, CIPHERTEXT_OFFSET, KEY_BYTES + TAG_BYTES);
     } catch (AEADBadTagException e) {
       throw new TamperedException("the wrapped key cannot be unwrapped with this key and context");
@@ -80,9 +104,9 @@ public final class KeyWrap {
     }
   }
 
-  private static Cipher cipher(int mode, byte[] key, byte[] nonce, byte[] authenticated)
+  private static Cipher begin(
+      Cipher cipher, int mode, byte[] key, byte[] nonce, byte[] authenticated)
       throws GeneralSecurityException {
-    Cipher cipher = AesGcm.newCipher();
     cipher.init(
         mode, new SecretKeySpec(key, "AES"), new GCMParameterSpec(Byte.SIZE * TAG_BYTES, nonce));
     cipher.updateAAD(new byte[] {VERSION});

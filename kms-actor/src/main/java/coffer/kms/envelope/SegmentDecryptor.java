@@ -19,6 +19,19 @@ public final class SegmentDecryptor implements StreamDecryptor {
     this(header, key, binding, Segments.ONE_LAYER, new LongStreamGcm());
   }
 
+  /** A maker of decryptors, as by the constructor. */
+  @FunctionalInterface
+  public interface Factory {
+    StreamDecryptor of(StreamHeader header, DataKey key, KeyBinding binding);
+  }
+
+  /** For many short streams. Their decryptors share a cipher, so only one may be used at a time. */
+  public static Factory sharingACipher() {
+    var gcm = new LongStreamGcm();
+    return (header, key, binding) ->
+        new SegmentDecryptor(header, key, binding, Segments.ONE_LAYER, gcm);
+  }
+
   /** Creates the decryptor of one of several layers. */
   static SegmentDecryptor layer(
       StreamHeader header, DataKey key, KeyBinding binding, Segments segments, Gcm gcm) {

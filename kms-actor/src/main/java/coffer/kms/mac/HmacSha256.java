@@ -9,7 +9,18 @@ public final class HmacSha256 {
   private static final String ALGORITHM = "HmacSHA256";
   private static final String PROVIDER = "SunJCE";
 
+  /** Never has a key. A copy of it costs a fraction of a search for the provider. */
+  private static final Mac BLANK = blank();
+
   private HmacSha256() {}
+
+  private static Mac blank() {
+    try {
+      return Mac.getInstance(ALGORITHM, PROVIDER);
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("the JDK lacks " + ALGORITHM, e);
+    }
+  }
 
   /**
    * Computes the code of the concatenated parts.
@@ -19,13 +30,13 @@ public final class HmacSha256 {
    */
   public static byte[] of(byte[] key, byte[]... parts) {
     try {
-      var mac = Mac.getInstance(ALGORITHM, PROVIDER);
+      var mac = (Mac) BLANK.clone();
       mac.init(new SecretKeySpec(key, ALGORITHM));
       for (var part : parts) {
         mac.update(part);
       }
       return mac.doFinal();
-    } catch (GeneralSecurityException e) {
+    } catch (GeneralSecurityException | CloneNotSupportedException e) {
       throw new IllegalStateException("the JDK lacks " + ALGORITHM, e);
     }
   }

@@ -108,6 +108,7 @@ final class DownloadParts {
   private static boolean joins(Slice first, Slice later) {
     return first.extent().location() instanceof Extent.Inline
         && later.extent().location() instanceof Extent.Inline
+        && StreamCiphers.opensTogether(first.extent().sealedKey())
         && first.extent().sealedKey().sameAs(later.extent().sealedKey());
   }
 

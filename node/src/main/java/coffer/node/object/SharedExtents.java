@@ -2,11 +2,12 @@ package coffer.node.object;
 
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.ExtentQuery;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The descriptions of the parts that downloads in progress have read from the index. A page of them
@@ -25,9 +26,25 @@ final class SharedExtents {
   private long bytesLeft;
 
   /** A stream keeps its id when its key is wrapped again, and when its blob is rewritten. */
-  private record Key(String streamId, ByteString wrappedKey, Extent.Location location) {
+  private record Key(String streamId, byte[] wrappedKey, Extent.Location location) {
     Key(Extent extent) {
-      this(extent.streamId(), ByteString.fromArrayUnsafe(extent.wrappedKey()), extent.location());
+      this(extent.streamId(), extent.wrappedKey(), extent.location());
+    }
+
+    /**
+     * The id is random, and a hash of the bytes would cost as much as decrypting a short stream.
+     */
+    @Override
+    public int hashCode() {
+      return streamId.hashCode();
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Key key
+          && streamId.equals(key.streamId)
+          && Arrays.equals(wrappedKey, key.wrappedKey)
+          && location.equals(key.location);
     }
   }
 

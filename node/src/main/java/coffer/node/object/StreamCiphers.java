@@ -25,7 +25,6 @@ import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.checksum.Checksum;
 import coffer.store.object.Requester;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * The ciphers of streams, each with data keys of its own: one, or two for DSSE-KMS, whose wrapped
@@ -133,33 +133,50 @@ final class StreamCiphers {
   }
 
   /**
-   * As {@link #open}, for streams under one sealed key. The others wait for the first, which may
-   * have to unseal it.
+   * As {@link #open}, for short streams under one sealed key. Only one of the results may be used
+   * at a time.
    */
   CompletionStage<List<StreamDecryptor>> openAll(
       Bucket bucket, List<Extent> extents, Requester requester) {
-    var span = Span.begin(Step.KMS);
-    var all =
-        decryptor(bucket, extents.getFirst(), requester)
-            .thenApply(first -> new ArrayList<>(List.of(first)));
-    for (var extent : extents.subList(1, extents.size())) {
-      all =
-          all.thenCompose(
-              opened ->
-                  decryptor(bucket, extent, requester)
-                      .thenApply(
-                          next -> {
-                            opened.add(next);
-                            return opened;
-                          }));
+    if (extents.size() == 1) {
+      return open(bucket, extents.getFirst(), requester).thenApply(List::of);
     }
-    return span.until(all).thenApply(opened -> opened);
+    var bindings = extents.stream().map(extent -> binding(bucket, extent)).toList();
+    var wrapped = extents.stream().map(Extent::wrappedKey).toList();
+    return Span.begin(Step.KMS)
+        .until(
+            keys.openAll(extents.getFirst().sealedKey(), wrapped, bindings, requester.principal()))
+        .thenApply(
+            opened -> {
+              var factory = SegmentDecryptor.sharingACipher();
+              return IntStream.range(0, extents.size())
+                  .mapToObj(
+                      at ->
+                          proved(
+                              extents.get(at),
+                              () ->
+                                  once(factory, extents.get(at), opened.get(at), bindings.get(at))))
+                  .toList();
+            });
+  }
+
+  /**
+   * Whether {@link #openAll} takes several streams under this key: those of directory buckets,
+   * where logs are.
+   */
+  static boolean opensTogether(SealedKey under) {
+    return under.purpose() != SealedKey.Purpose.CUSTOMER_KEY
+        && under.purpose() != SealedKey.Purpose.DUAL_LAYER_KEY;
+  }
+
+  private static KeyBinding binding(Bucket bucket, Extent extent) {
+    return new KeyBinding(StreamOrigin.bucketId(extent, bucket.id()), extent.streamId());
   }
 
   private CompletionStage<StreamDecryptor> decryptor(
       Bucket bucket, Extent extent, Requester requester) {
     var under = extent.sealedKey();
-    var binding = new KeyBinding(StreamOrigin.bucketId(extent, bucket.id()), extent.streamId());
+    var binding = binding(bucket, extent);
     var wrapped = extent.wrappedKey();
     var caller = requester.principal();
     return switch (under.purpose()) {
@@ -188,7 +205,7 @@ final class StreamCiphers {
   /** Wraps the data keys of a stream under another sealed key; the stream stays as it is. */
   CompletionStage<byte[]> rewrap(
       Bucket bucket, Extent extent, SealedKey under, Requester requester) {
-    var binding = new KeyBinding(StreamOrigin.bucketId(extent, bucket.id()), extent.streamId());
+    var binding = binding(bucket, extent);
     var caller = requester.principal();
     Function<byte[], CompletionStage<byte[]>> rewrap =
         layer ->
@@ -208,8 +225,13 @@ final class StreamCiphers {
   }
 
   private static StreamDecryptor once(Extent extent, DataKey opened, KeyBinding binding) {
+    return once(SegmentDecryptor::new, extent, opened, binding);
+  }
+
+  private static StreamDecryptor once(
+      SegmentDecryptor.Factory factory, Extent extent, DataKey opened, KeyBinding binding) {
     try (var key = opened) {
-      return new SegmentDecryptor(StreamHeader.decode(StreamOrigin.header(extent)), key, binding);
+      return factory.of(StreamHeader.decode(StreamOrigin.header(extent)), key, binding);
     }
   }
 

@@ -229,7 +229,7 @@ final class StreamReader {
                   throw damaged(slice.extent(), tampered);
                 }
               }
-              return new Download.Part.Decrypted(plain.compact());
+              return new Download.Part.Decrypted(plain);
             });
   }
 
