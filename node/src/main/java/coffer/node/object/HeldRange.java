@@ -2,7 +2,6 @@ package coffer.node.object;
 
 import coffer.kms.stage.Timeouts;
 import coffer.node.index.record.Extent;
-import coffer.node.index.row.CorruptRowException;
 import coffer.node.object.extent.ObjectExtents;
 import coffer.node.object.extent.PlacedExtent;
 import coffer.node.object.hold.ReadHolds;
@@ -57,7 +56,8 @@ final class HeldRange implements SlicePages {
             page -> {
               var slices = Slice.within(page, offset, end - offset);
               if (slices.isEmpty()) {
-                throw new CorruptRowException("an object whose extents are shorter than its size");
+                throw new IllegalStateException(
+                    "an object whose extents are shorter than its size");
               }
               var last = page.getLast();
               lastRead =

@@ -12,7 +12,6 @@ import coffer.node.index.decision.Decision;
 import coffer.node.index.decision.GarbageDecisions;
 import coffer.node.index.record.PagedObject;
 import coffer.node.index.record.Samples;
-import coffer.node.index.row.CorruptRowException;
 import coffer.node.index.row.ObjectRow;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
@@ -239,7 +238,7 @@ final class PagedReadsTest {
 
     var failure = assertThrows(CompletionException.class, () -> read(found(), 60 * 100, 10));
 
-    assertInstanceOf(CorruptRowException.class, failure.getCause());
+    assertInstanceOf(IllegalStateException.class, failure.getCause());
     assertEquals(records.get(190), read(found(), 190 * 100, 100));
   }
 

@@ -151,7 +151,7 @@ public final class CallDecisions {
               infoOnly.orElse(false)
                   ? ObjectDecisions.info(view, bucket, key, versionId, !partless.orElse(false))
                   : ObjectDecisions.find(view, bucket, key, versionId));
-      case IndexCall.ReadExtents(var query) -> ExtentReads.page(view, query, /* deleted= */ false);
+      case IndexCall.ReadExtents call -> ExtentReads.page(view, call, /* deleted= */ false);
       case IndexCall.ListObjects(var query) ->
           new IndexReply.ObjectListing(Listings.objects(view, query));
       case IndexCall.ListVersions(var query) ->

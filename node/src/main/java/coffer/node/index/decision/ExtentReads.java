@@ -1,5 +1,6 @@
 package coffer.node.index.decision;
 
+import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexReply;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.ExtentQuery;
@@ -88,7 +89,9 @@ public final class ExtentReads {
    *
    * @param deleted whether the rows are those from before the object's deletion
    */
-  public static IndexReply.ExtentRows page(IndexView view, ExtentQuery query, boolean deleted) {
+  public static IndexReply.ExtentRows page(
+      IndexView view, IndexCall.ReadExtents call, boolean deleted) {
+    var query = call.query();
     var owner = query.owner();
     // A change of the object's KMS key changes its row and its extents together.
     var sealedKey =
@@ -99,7 +102,7 @@ public final class ExtentReads {
             .orElse(query.sealedKey());
     var span = query.span();
     var rows = new ArrayList<byte[]>();
-    var prefix = RowKeys.extents(owner.bucket().id(), query.group());
+    var prefix = group(call);
     try (var cursor = view.cursor(prefix)) {
       long end = 0;
       long heapBytes = 0;
@@ -118,6 +121,11 @@ public final class ExtentReads {
       }
     }
     return new IndexReply.ExtentRows(rows, sealedKey, deleted);
+  }
+
+  /** The key prefix of the extents that a call reads. */
+  public static byte[] group(IndexCall.ReadExtents call) {
+    return RowKeys.extents(call.query().owner().bucket().id(), call.query().group());
   }
 
   static CorruptRowException missing() {

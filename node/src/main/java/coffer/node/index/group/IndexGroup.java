@@ -24,7 +24,6 @@ import coffer.node.index.log.VoterTerm;
 import coffer.node.index.outbox.EventDecisions;
 import coffer.node.index.quota.GroupQuotas;
 import coffer.node.index.row.IndexView;
-import coffer.node.index.row.RowKeys;
 import coffer.node.peer.placement.PlacedBlob;
 import coffer.store.Failure;
 import coffer.store.StoreException;
@@ -334,11 +333,11 @@ public final class IndexGroup implements GroupReplica {
 
   /** A download goes on when its object is deleted. */
   private IndexReply orDeleted(IndexCall.Read call, IndexReply reply) {
-    if (call instanceof IndexCall.ReadExtents(var query)
+    if (call instanceof IndexCall.ReadExtents read
         && reply instanceof IndexReply.ExtentRows page
         && page.rows().isEmpty()) {
-      var group = RowKeys.extents(query.owner().bucket().id(), query.group());
-      return rows.readDeleted(group, view -> ExtentReads.page(view, query, /* deleted= */ true))
+      return rows.readDeleted(
+              ExtentReads.group(read), view -> ExtentReads.page(view, read, /* deleted= */ true))
           .orElse(page);
     }
     return reply;

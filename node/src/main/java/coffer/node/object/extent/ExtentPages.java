@@ -7,7 +7,6 @@ import coffer.node.index.record.ExtentPage;
 import coffer.node.index.record.ExtentQuery;
 import coffer.node.index.record.PagedObject;
 import coffer.node.index.record.StreamOwner;
-import coffer.node.index.row.CorruptRowException;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
@@ -73,7 +72,7 @@ final class ExtentPages {
     }
     for (int at = 0; at < extents.size(); at++) {
       if (from + at >= object.count() || extents.get(at).partNumber() != number(from + at)) {
-        throw new CorruptRowException("an object with missing extents");
+        throw new IllegalStateException("an object with missing extents");
       }
     }
     sealedKey = page.sealedKey();

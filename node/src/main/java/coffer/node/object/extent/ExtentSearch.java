@@ -2,7 +2,6 @@ package coffer.node.object.extent;
 
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.ExtentQuery;
-import coffer.node.index.row.CorruptRowException;
 import coffer.node.object.extent.Landmarks.Landmark;
 import java.util.List;
 import java.util.Optional;
@@ -104,7 +103,7 @@ record ExtentSearch(ExtentPages pages, Landmarks landmarks, Landmark tail) {
   private CompletionStage<List<PlacedExtent>> forward(
       Landmark from, long target, ToLongFunction<Landmark> measure, Reading reading) {
     if (from.index() >= tail.index()) {
-      throw new CorruptRowException("an object whose extents are shorter than its size");
+      throw new IllegalStateException("an object whose extents are shorter than its size");
     }
     return reading
         .from(from)
@@ -139,7 +138,8 @@ record ExtentSearch(ExtentPages pages, Landmarks landmarks, Landmark tail) {
             extents -> {
               var placed = PlacedExtent.before(above.index(), above.start(), extents);
               if (placed.getFirst().index() == 0 && placed.getFirst().start() != 0) {
-                throw new CorruptRowException("an object whose extents do not add up to its size");
+                throw new IllegalStateException(
+                    "an object whose extents do not add up to its size");
               }
               landmarks.note(pages.name(), placed);
               var starts =
