@@ -93,6 +93,8 @@
     <prometheus.version>1.10.0</prometheus.version>
     <!-- Many workarounds depend on this version: see "Upgrade a library" in CONTRIBUTING.md. -->
     <ratis.version>3.3.0</ratis.version>
+    <!-- Its gRPC and Netty. -->
+    <ratis-thirdparty.version>1.1.2</ratis-thirdparty.version>
     <!-- 11.14 rewrites tables after each start, which a replica then fetches again (ReceiverTest), and does not replace a lost
          file OPTIONS (RowDamageTest). -->
     <rocksdb.version>11.13.2</rocksdb.version>
@@ -280,6 +282,11 @@
         <groupId>org.apache.ratis</groupId>
         <artifactId>ratis-server</artifactId>
         <version>${ratis.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.ratis</groupId>
+        <artifactId>ratis-thirdparty-misc</artifactId>
+        <version>${ratis-thirdparty.version}</version>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>
