@@ -264,7 +264,7 @@ final class GuardsTest {
     assertEquals(
         "The policies take too much work to evaluate for this many keys. Send fewer.",
         answer(deletion));
-    assertEquals(Steps.OF_REQUEST_MAX, facts.policySteps(), Steps.MAX);
+    assertTrue(Math.abs(Steps.OF_REQUEST_MAX - facts.policySteps()) <= Steps.MAX);
   }
 
   @Test
