@@ -8,7 +8,7 @@ from . import node
 
 TIMES_MAX = 3
 WARMING_SECONDS = 0.5
-SECONDS = 2
+SECONDS = 1.5
 PAUSE_SECONDS = 0.002
 
 

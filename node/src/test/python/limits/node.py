@@ -65,18 +65,18 @@ class Neighbour(threading.Thread):
         self.join()
 
     def run(self):
-        request = AWSRequest("GET", ENDPOINT + self.path)
-        S3SigV4Auth(GUEST, "s3", REGION).add_auth(request)
         with contextlib.closing(http.client.HTTPConnection(CONNECTION.host, CONNECTION.port, timeout=60)) as connection:
             last = False
             while not last and not self.failures:
                 last = self.ending.wait(self.pause)
-                self.read(connection, dict(request.headers))
+                self.read(connection)
 
-    def read(self, connection, headers):
+    def read(self, connection):
+        request = AWSRequest("GET", ENDPOINT + self.path)
+        S3SigV4Auth(GUEST, "s3", REGION).add_auth(request)
         began = time.perf_counter()
         try:
-            connection.request("GET", self.path, headers=headers)
+            connection.request("GET", self.path, headers=dict(request.headers))
             response = connection.getresponse()
             body = response.read()
             self.failures += [] if response.status == 200 else [f"{response.status} {body[:200]!r}"]
