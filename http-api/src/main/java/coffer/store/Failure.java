@@ -16,9 +16,7 @@ public enum Failure {
       "BucketAlreadyExists",
       "The requested bucket name is not available. Select a different name and try again."),
   BUCKET_NOT_EMPTY("BucketNotEmpty", "The bucket you tried to delete is not empty"),
-  TOO_MANY_BUCKETS(
-      "TooManyBuckets",
-      "You have attempted to create more buckets than allowed: an account can have 10,000."),
+  TOO_MANY_BUCKETS("TooManyBuckets", "You have attempted to create more buckets than allowed."),
   INVALID_BUCKET_STATE(
       "InvalidBucketState", "The request is not valid for the current state of the bucket."),
   CONDITION_FAILED(

@@ -19,9 +19,6 @@ import java.util.Optional;
 
 /** The decisions about buckets. Pure functions. */
 final class BucketDecisions {
-  /** Of one account in one group. AWS has the same default. Each node keeps their outlines. */
-  static final int BUCKETS_MAX = 10_000;
-
   private static final long LISTED_LENGTH_MAX = 8L << 20;
   private static final long ABORTED_BYTES_MAX = 2L << 20;
 
@@ -76,9 +73,11 @@ final class BucketDecisions {
     if (present.isPresent()) {
       return Decision.unchanged(present);
     }
-    if (view.outlines().filter(known -> known.count(bucket.account()) >= BUCKETS_MAX).isPresent()
-        && !hasObjects(view, bucket)) {
-      throw new StoreException(Failure.TOO_MANY_BUCKETS);
+    if (!hasObjects(view, bucket)) {
+      view.outlines()
+          .ifPresent(
+              known ->
+                  BucketLimits.OF_NODE.requireRoom(known.count(bucket.account()), known.count()));
     }
     return new Decision<>(store(bucket), Optional.empty());
   }

@@ -64,6 +64,11 @@ public final class BucketOutlines {
     }
   }
 
+  /** The number of the buckets of all accounts. */
+  public synchronized int count() {
+    return all.size();
+  }
+
   /** The number of an account's buckets. */
   public synchronized int count(String account) {
     var own = byAccount.get(account);
