@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -20,13 +21,15 @@ import org.jspecify.annotations.Nullable;
 /** Parser of the JSON policy language. */
 final class PolicyParser {
   private static final int STATEMENTS_MAX = 500;
+  private static final int DEPTH_MAX = 16;
+  private static final int DIGITS_MAX = 32;
   private static final ObjectMapper JSON =
       JsonMapper.builder(
               JsonFactory.builder()
                   .streamReadConstraints(
                       StreamReadConstraints.builder()
-                          .maxNestingDepth(16)
-                          .maxNumberLength(32)
+                          .maxNestingDepth(DEPTH_MAX)
+                          .maxNumberLength(DIGITS_MAX)
                           .build())
                   .build())
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
@@ -63,6 +66,12 @@ final class PolicyParser {
     JsonNode root;
     try {
       root = JSON.readTree(json);
+    } catch (StreamConstraintsException excessive) {
+      throw new PolicySyntaxException(
+          "Syntax errors in policy: "
+              + (String.valueOf(excessive.getMessage()).contains("nesting depth")
+                  ? "it is nested more than " + DEPTH_MAX + " levels deep"
+                  : "a name is too long, or a number has more than " + DIGITS_MAX + " digits"));
     } catch (JsonProcessingException e) {
       throw new PolicySyntaxException(
           "Syntax errors in policy: not well-formed JSON" + JsonMistake.describe(json, e));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -48,5 +49,20 @@ final class JsonMistakeTest {
     assertEquals(
         "Syntax errors in policy: not well-formed JSON at line " + expected,
         assertThrows(PolicySyntaxException.class, () -> PolicyDocument.parse(json)).getMessage());
+  }
+
+  @Test
+  void refusalNamesTheLimit() {
+    assertEquals("Policy must be a JSON object", refusal("[".repeat(16) + "]".repeat(16)));
+    assertEquals(
+        "Syntax errors in policy: it is nested more than 16 levels deep",
+        refusal("[".repeat(17) + "]".repeat(17)));
+    assertEquals(
+        "Syntax errors in policy: a name is too long, or a number has more than 32 digits",
+        refusal("[" + "1".repeat(33) + "]"));
+  }
+
+  private static String refusal(String json) {
+    return assertThrows(PolicySyntaxException.class, () -> PolicyDocument.parse(json)).getMessage();
   }
 }
