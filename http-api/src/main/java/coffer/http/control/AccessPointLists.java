@@ -63,15 +63,15 @@ final class AccessPointLists {
     var xml = ControlAnswer.result(operation).open("AccessPointList");
     int count = 0;
     var last = "";
-    for (var point : points.list(call.account())) {
-      boolean listed =
-          point.kind() == kind
-              && point.name().compareTo(after) > 0
-              && (bucket.isEmpty() || bucket.get().equals(point.bucket()))
-              && wanted.test(point);
-      if (!listed) {
-        continue;
-      }
+    var listed =
+        points
+            .list(call.account(), after)
+            .filter(point -> point.kind() == kind)
+            .filter(point -> bucket.isEmpty() || bucket.get().equals(point.bucket()))
+            .filter(wanted)
+            .limit(limit + 1L)
+            .toList();
+    for (var point : listed) {
       if (count++ == limit) {
         xml.close().text("NextToken", last);
         break;

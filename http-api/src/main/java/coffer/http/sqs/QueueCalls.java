@@ -48,7 +48,7 @@ final class QueueCalls {
       requireSame(row.get().target(), queue, call);
       return true;
     }
-    if (rows.list(name.account(), "").size() >= QUEUES_MAX) {
+    if (rows.count(name.account()) >= QUEUES_MAX) {
       throw new SqsException(
           SqsError.OverLimit, "An account can have at most " + QUEUES_MAX + " queues.");
     }
@@ -56,7 +56,7 @@ final class QueueCalls {
     return rows.store(queue, 0);
   }
 
-  private static Queue blank(QueueName name, long second) {
+  static Queue blank(QueueName name, long second) {
     return new Queue(
         name.account(),
         name.name(),
@@ -119,10 +119,7 @@ final class QueueCalls {
     int limit = parameters.number("MaxResults", 1, QUEUES_MAX).orElse(Integer.MAX_VALUE);
     var after = parameters.text("NextToken").orElse("");
     var names =
-        rows.list(account, parameters.text("QueueNamePrefix").orElse("")).stream()
-            .map(Queue::name)
-            .filter(name -> name.compareTo(after) > 0)
-            .toList();
+        rows.names(account, parameters.text("QueueNamePrefix").orElse(""), after, limit + 1L);
     var urls =
         names.stream().limit(limit).map(name -> new QueueName(account, name).url(call.request()));
     return new Fields()

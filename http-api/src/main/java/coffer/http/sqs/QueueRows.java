@@ -38,16 +38,27 @@ record QueueRows(Queues queues) {
         .orElseGet(() -> QueuePolicy.none(name.account()));
   }
 
-  /** Checks no permission, like {@link #list}. */
+  /** Checks no permission, like {@link #names}. */
   Optional<Versioned<Queue>> find(QueueName name) {
     catchUp();
     return queues.rows().find(name.id());
   }
 
-  /** The queues of an account whose names have a prefix, in the order of their names. */
-  List<Queue> list(String account, String prefix) {
+  /** The first names of an account's queues that have a prefix and follow a name. */
+  List<String> names(String account, String prefix, String after, long limit) {
     catchUp();
-    return queues.rows().list(Queue.id(account, prefix)).stream().map(Versioned::target).toList();
+    int start = Queue.id(account, "").length();
+    return queues
+        .rows()
+        .ids(Queue.id(account, prefix), Queue.id(account, after))
+        .limit(limit)
+        .map(id -> id.substring(start))
+        .toList();
+  }
+
+  int count(String account) {
+    catchUp();
+    return queues.rows().count(Queue.id(account, ""));
   }
 
   private void catchUp() {

@@ -6,6 +6,7 @@ import coffer.kms.ring.RowCodec;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
 /** The targets of one kind, in the key ring. Reads are local and never block. */
 public final class Targets<T extends Target> {
@@ -42,6 +43,20 @@ public final class Targets<T extends Target> {
    */
   public List<Versioned<T>> list(String prefix) {
     return ring.scan(Target.ROWS + prefix).stream().map(this::decoded).toList();
+  }
+
+  /** The ids with a prefix that follow an id, in order, each found when it is needed. */
+  public Stream<String> ids(String prefix, String after) {
+    return ring.contents()
+        .rows(Target.ROWS)
+        .startingWith(prefix)
+        .after(after)
+        .map(row -> row.id().substring(Target.ROWS.length()));
+  }
+
+  /** The number of targets whose ids have a prefix. Reads none of them. */
+  public int count(String prefix) {
+    return ring.contents().rows(Target.ROWS + prefix).count();
   }
 
   /**

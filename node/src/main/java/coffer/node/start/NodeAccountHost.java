@@ -75,7 +75,9 @@ record NodeAccountHost(IndexNode index, KeyHolds holds) implements AccountHost {
   /** One for a bucket of another account would keep that bucket from ever being deleted. */
   private Optional<String> anyAccessPoint(String account) {
     return new AccessPoints(index.keyRing(), index::requireAccessPoints)
-        .list(account).stream().findFirst().map(point -> "the access point " + point.name());
+        .list(account, "")
+        .findFirst()
+        .map(point -> "the access point " + point.name());
   }
 
   private Optional<String> anyQueue(String account) {

@@ -74,7 +74,7 @@ final class NodeBackups {
   private static List<String> servedFolders(NodeSettings settings, IndexNode index) {
     var places = new TreeMap<String, String>();
     new AccessPoints(index.keyRing(), index::requireAccessPoints)
-        .list(settings.account())
+        .list(settings.account(), "")
         .forEach(point -> point.fileSystem().ifPresent(name -> places.put(name, "another node")));
     settings.fileSystems().forEach((name, path) -> places.put(name, path.toString()));
     return places.entrySet().stream()

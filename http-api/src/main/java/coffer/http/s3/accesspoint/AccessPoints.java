@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -95,16 +96,9 @@ public final class AccessPoints {
         .flatMap(owned -> find(owned.account(), owned.name()));
   }
 
-  /** The access points of an account, sorted by name. */
-  public List<AccessPoint> list(String account) {
-    return decoded(POINTS + account + "/");
-  }
-
-  private List<AccessPoint> decoded(String prefix) {
-    var rows = ring.scan(prefix);
-    var points = new ArrayList<AccessPoint>(rows.size());
-    rows.forEach(row -> points.add(decoded.of(row).value()));
-    return points;
+  /** The access points of an account after a name, in order, each read when it is needed. */
+  public Stream<AccessPoint> list(String account, String after) {
+    return ring.contents().rows(row(account, "")).after(after).map(row -> decoded.of(row).value());
   }
 
   /** Fails with BucketHasAccessPointsAttached if the bucket has access points of any account. */

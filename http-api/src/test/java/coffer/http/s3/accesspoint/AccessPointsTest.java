@@ -15,6 +15,7 @@ import coffer.kms.ring.MemoryKeyRing;
 import coffer.kms.stage.StageFailure;
 import coffer.store.accesspoint.AccessPoint;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -146,5 +147,26 @@ final class AccessPointsTest {
     var mixed =
         new AccessPoints(new MemoryKeyRing(), () -> CompletableFuture.failedFuture(refused));
     assertEquals(S3Error.NotImplemented, refusal(() -> done(mixed.create(POINT))));
+  }
+
+  @Test
+  void listingBeginsAfterAName() {
+    for (var name : List.of("ccc", "aaa", "bbb")) {
+      done(points.create(Samples.accessPoint(name, Samples.GENERAL)));
+    }
+    assertEquals(
+        List.of("bbb", "ccc"), points.list(Samples.ACCOUNT, "aaa").map(AccessPoint::name).toList());
+  }
+
+  @Test
+  void accountAboveItsMemoryQuotaCanOnlyDelete() {
+    var ring = new MemoryKeyRing();
+    var limited = new AccessPoints(ring, () -> CompletableFuture.completedStage(null));
+    done(limited.create(POINT));
+    ring.bytesMax(2);
+    var further = Samples.accessPoint("further", Samples.GENERAL);
+    assertEquals(S3Error.TooManyAccessPoints, refusal(() -> done(limited.create(further))));
+    done(limited.delete(Samples.ACCOUNT, POINT.name()));
+    assertEquals(0, ring.contents().bytes());
   }
 }

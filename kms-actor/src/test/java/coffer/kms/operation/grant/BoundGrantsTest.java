@@ -2,6 +2,7 @@ package coffer.kms.operation.grant;
 
 import static coffer.iam.operation.IamFixture.arn;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import coffer.iam.operation.IamFixture;
 import coffer.kms.key.KmsException;
@@ -69,6 +70,16 @@ final class BoundGrantsTest {
     assertEquals(rob, grantsOf(rob).getFirst().granteePrincipal());
     assertEquals(rob, retirableBy(rob).getFirst().retiringPrincipal());
     kms.call(iam.user("rob"), retirement(id));
+    assertEquals(List.of(), grantsOf(null));
+  }
+
+  @Test
+  void accountAboveItsMemoryQuotaGetsNoGrant() {
+    iam.createUser("bob");
+    kms.ring.bytesMax(2);
+    assertEquals(
+        KmsException.Code.LimitExceededException,
+        assertThrows(KmsException.class, this::grantToBob).code());
     assertEquals(List.of(), grantsOf(null));
   }
 }
