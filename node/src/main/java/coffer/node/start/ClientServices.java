@@ -69,6 +69,7 @@ import coffer.store.event.Site;
 import coffer.store.event.Targets;
 import coffer.store.identity.ConfiguredIdentities.Credentials;
 import coffer.store.job.Jobs;
+import coffer.worker.CrashCounts;
 import coffer.worker.Workers;
 import java.io.IOException;
 import java.time.Clock;
@@ -313,6 +314,8 @@ final class ClientServices {
           base.workers(),
           stopWith);
     }
+    var crashes = new CrashCounts(folder.path().resolve("crashes"), Clock.systemUTC());
+    stopWith.accept("crash counts", crashes);
     var housekeeping = base.workers().group();
     var collectGarbage =
         startHousekeeping(
@@ -321,6 +324,7 @@ final class ClientServices {
             events.pause()::isInForce,
             quarantine,
             streams.holds(),
+            crashes,
             metrics);
     rekey.serve(
         Optional.of(
@@ -338,7 +342,7 @@ final class ClientServices {
     if (readOnly) {
       housekeeping.interrupt();
     } else {
-      deliveries.inventory(keys.accounts()::ids);
+      deliveries.inventory(keys.accounts()::ids, crashes);
     }
     declarations.start(folder.nodeId(), keys.accounts()::ids, gateway::declarer, stopWith);
     LabAccess.offer(
@@ -458,6 +462,7 @@ final class ClientServices {
       BooleanSupplier paused,
       Quarantine quarantine,
       ReadHolds reads,
+      CrashCounts crashes,
       Metrics metrics) {
     var index = base.index().index();
     var access = new LifecycleAccess(settings.clients().strictness(), clock);
@@ -486,6 +491,7 @@ final class ClientServices {
             settings.lifecycle(),
             base.time(),
             Optional.of(base.index().keyRing()),
+            crashes,
             metrics);
     Recoding.start(
         housekeeping,

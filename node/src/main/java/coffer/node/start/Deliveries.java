@@ -10,6 +10,7 @@ import coffer.node.config.NodeSettings;
 import coffer.node.peer.placement.BucketHome;
 import coffer.store.bucket.Buckets;
 import coffer.store.object.Objects;
+import coffer.worker.CrashCounts;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Set;
@@ -67,7 +68,7 @@ record Deliveries(
    *
    * @param accounts whose buckets have reports
    */
-  void inventory(Supplier<Set<String>> accounts) {
+  void inventory(Supplier<Set<String>> accounts, CrashCounts crashes) {
     var index = base.index().index();
     var run =
         new InventoryRun(
@@ -76,7 +77,8 @@ record Deliveries(
             delivered,
             accounts,
             bucket -> index.leads(BucketHome.group(bucket)),
-            base.index().keyRing());
+            base.index().keyRing(),
+            crashes);
     var worker =
         base.workers()
             .every(

@@ -12,6 +12,7 @@ import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.BucketWalk;
 import coffer.store.bucket.Buckets;
 import coffer.store.object.Objects;
+import coffer.worker.CrashCounts;
 import coffer.worker.Worker;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.time.temporal.TemporalAdjusters;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -52,6 +54,7 @@ public final class InventoryRun {
   private final Supplier<Set<String>> accounts;
   private final Predicate<Bucket> ours;
   private final Bookmarks<ReportDraft> drafts;
+  private final CrashCounts crashes;
   private final InventoryReport.Limits limits;
 
   /** The beginning of the last period that has its report, by {@link Order#name}. */
@@ -79,7 +82,8 @@ public final class InventoryRun {
       DeliveredObjects delivered,
       Supplier<Set<String>> accounts,
       Predicate<Bucket> ours,
-      KeyRing ring) {
+      KeyRing ring,
+      CrashCounts crashes) {
     this(
         buckets,
         objects,
@@ -87,6 +91,7 @@ public final class InventoryRun {
         accounts,
         ours,
         Optional.of(ring),
+        crashes,
         InventoryReport.Limits.USUAL);
   }
 
@@ -97,6 +102,7 @@ public final class InventoryRun {
       Supplier<Set<String>> accounts,
       Predicate<Bucket> ours,
       Optional<KeyRing> ring,
+      CrashCounts crashes,
       InventoryReport.Limits limits) {
     this.buckets = buckets;
     this.objects = objects;
@@ -104,6 +110,7 @@ public final class InventoryRun {
     this.accounts = accounts;
     this.ours = ours;
     this.drafts = new Bookmarks<>(ring, "inventory", ReportDraft.class);
+    this.crashes = crashes;
     this.limits = limits;
   }
 
@@ -167,7 +174,9 @@ public final class InventoryRun {
       return Optional.empty();
     }
     try {
-      var begun = step.get();
+      var work = order.name() + InventoryConfiguration.document(List.of(order.configuration()));
+      var begun = crashes.step(work, "an inventory of bucket " + order.source().name(), step);
+      crashes.progressed(work);
       failing.remove(order.name());
       return begun;
     } catch (RuntimeException failed) {

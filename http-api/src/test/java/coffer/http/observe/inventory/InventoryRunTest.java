@@ -15,10 +15,15 @@ import coffer.kms.ring.MemoryKeyRing;
 import coffer.store.encryption.ObjectEncryption;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.Objects;
+import coffer.worker.CrashCounts;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayInputStream;
+import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,6 +34,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
 import org.apache.pekko.actor.ActorSystem;
@@ -36,6 +42,7 @@ import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Reports about a bucket of four pages, with a file for each page. */
 final class InventoryRunTest {
@@ -53,6 +60,8 @@ final class InventoryRunTest {
   private final MemoryKeyRing ring = new MemoryKeyRing();
   private final Map<String, byte[]> stored = new ConcurrentSkipListMap<>();
   private final List<String> pages = new CopyOnWriteArrayList<>();
+  private final Set<File> noted = new CopyOnWriteArraySet<>();
+  @TempDir Path crashes;
   private int pagesWhileLeading = Integer.MAX_VALUE;
 
   @AfterAll
@@ -92,6 +101,7 @@ final class InventoryRunTest {
             () -> Set.of(Samples.ACCOUNT),
             bucket -> pages.size() < pagesWhileLeading,
             Optional.of(ring),
+            new CrashCounts(crashes, Clock.systemUTC()),
             limits)
         .run(now);
   }
@@ -128,6 +138,19 @@ final class InventoryRunTest {
     assertEquals(List.of("11999", "12999"), pages);
     assertWhole(4);
     assertEquals(List.of("source/all/2026-01-01T00-00Z/manifest.json"), manifests());
+  }
+
+  @Test
+  void reportThatEndedTheNodeIsSkippedUntilItsConfigurationChanges() throws IOException {
+    cutShort();
+    assertEquals(List.of(), List.of(crashes.toFile().list()));
+    Files.write(noted.iterator().next().toPath(), new byte[CrashCounts.CRASHES_MAX]);
+    run(SMALL, Samples.NOW);
+    assertEquals(List.of(), pages);
+
+    order("Weekly");
+    run(SMALL, Samples.NOW.plusSeconds(3600));
+    assertWhole(4);
   }
 
   @Test
@@ -200,6 +223,7 @@ final class InventoryRunTest {
       return new Objects.Listing(List.of(), List.of(), Optional.empty());
     }
     pages.add(query.after());
+    noted.addAll(List.of(crashes.toFile().listFiles()));
     var keys =
         KEYS.stream().filter(key -> key.compareTo(query.after()) > 0).limit(query.limit()).toList();
     return new Objects.Listing(

@@ -12,6 +12,7 @@ import coffer.node.runtime.clock.NodeClock;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.store.bucket.Bucket;
+import coffer.worker.CrashCounts;
 import coffer.worker.Workers;
 import java.time.Duration;
 import java.util.Optional;
@@ -55,6 +56,7 @@ public final class Housekeeping {
       NodeSettings.Lifecycle settings,
       NodeClock time,
       Optional<KeyRing> ring,
+      CrashCounts crashes,
       Metrics metrics) {
     if (settings.dayIsShortened()) {
       LOG.warn(
@@ -89,6 +91,7 @@ public final class Housekeeping {
             () -> time.agreed().filter(_ -> !paused.getAsBoolean()),
             System::nanoTime,
             new Bookmarks<>(ring, "lifecycle", Position.class),
+            crashes,
             new LifecycleProgress(metrics));
     workers.every(rules.pause(), "lifecycle", () -> rules.run(time.lead().present()));
     return garbage::collectUrgently;

@@ -5,6 +5,7 @@ import coffer.kms.stage.Reason;
 import coffer.node.config.NodeSettings;
 import coffer.node.peer.placement.BucketHome;
 import coffer.store.bucket.Bucket;
+import coffer.worker.CrashCounts;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
 import java.time.Duration;
@@ -47,6 +48,7 @@ final class LifecycleRun {
   private final Supplier<Optional<Instant>> trusted;
   private final LongSupplier nanoTime;
   private final Bookmarks<Position> saved;
+  private final CrashCounts crashes;
   private final LifecycleProgress progress;
 
   /** By the name of the bucket. */
@@ -93,6 +95,7 @@ final class LifecycleRun {
       Supplier<Optional<Instant>> trusted,
       LongSupplier nanoTime,
       Bookmarks<Position> saved,
+      CrashCounts crashes,
       LifecycleProgress progress) {
     this.buckets = buckets;
     this.ours = ours;
@@ -100,6 +103,7 @@ final class LifecycleRun {
     this.trusted = trusted;
     this.nanoTime = nanoTime;
     this.saved = saved;
+    this.crashes = crashes;
     this.progress = progress;
     var skipped = settings.interval().minus(Workers.firstPause(settings.interval()));
     this.surveyedAt = nanoTime.getAsLong() - skipped.toNanos();
@@ -191,7 +195,11 @@ final class LifecycleRun {
       return;
     }
     try {
-      step(name, work, now.get());
+      var rules = work.position.rules();
+      if (crashes.step(
+          rules, "the lifecycle of bucket " + name, () -> step(name, work, now.get()))) {
+        crashes.progressed(rules);
+      }
     } catch (RuntimeException failed) {
       Worker.recordFailure(failed);
       work.pass = Optional.empty();
@@ -205,25 +213,26 @@ final class LifecycleRun {
     progress.unfinished(unfinished.size());
   }
 
-  private void step(String name, Unfinished work, Instant now) {
+  /** Returns whether the pass has ended or was saved, so that a restart would not repeat this. */
+  private boolean step(String name, Unfinished work, Instant now) {
     // A clock that was set back voids what the pass has taken for due.
     work.pass = work.pass.filter(pass -> !now.isBefore(pass.due().now()));
     boolean leads = buckets.index().leads(work.position.group());
     if (leads && work.pass.isEmpty()) {
       if (work.evicted && !hasRoom()) {
-        return;
+        return false;
       }
 
       work.pass = open(name, work.position, now);
     }
     if (!leads || work.pass.isEmpty()) {
       unfinished.remove(name);
-      return;
+      return false;
     }
     var pass = work.pass.get();
     if (!pass.step()) {
       work.pass = Optional.empty();
-      return;
+      return false;
     }
     work.position = pass.position();
     Worker.recordPosition("bucket " + name);
@@ -244,6 +253,7 @@ final class LifecycleRun {
         large.put(name, work);
       }
     }
+    return pass.ended() || work.unsavedPages == 0;
   }
 
   private boolean hasRoom() {

@@ -20,7 +20,12 @@ import coffer.store.bucket.Versioning;
 import coffer.store.object.Objects;
 import coffer.store.object.Uploads;
 import coffer.store.object.WriteCondition;
+import coffer.worker.CrashCounts;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -56,6 +61,7 @@ final class LifecycleRunTest {
   private static final int LARGE = 18_000;
 
   @TempDir Path folder;
+  @TempDir Path crashes;
   private IndexRows rows;
   private Bookmarks<Position> saved;
   private Instant now = Samples.NOW;
@@ -180,6 +186,7 @@ final class LifecycleRunTest {
         () -> Optional.of(now).filter(time -> trusted),
         () -> nanos,
         saved,
+        new CrashCounts(crashes, Clock.systemUTC()),
         progress);
   }
 
@@ -471,5 +478,27 @@ final class LifecycleRunTest {
     start().run();
     var all = new Uploads.ListQuery(bucket, "", "", "", "", 10);
     assertEquals(List.of(), get(index.listUploads(all)).uploads());
+  }
+
+  @Test
+  void rulesThatEndedTheNodeAreSkippedUntilTheyChange() throws IOException {
+    var bucket = bucket("fatal", DUE, 1);
+    var noted = new ArrayList<File>();
+    hook =
+        _ -> {
+          noted.addAll(List.of(crashes.toFile().listFiles()));
+          return GO;
+        };
+    start().run();
+    assertEquals(List.of(), List.of(crashes.toFile().list()));
+
+    Files.write(noted.getFirst().toPath(), new byte[CrashCounts.CRASHES_MAX]);
+    bucket("other", DUE, 1);
+    start().run();
+    assertEquals(List.of("other "), pages);
+
+    get(index.replaceBucket(bucket.withLifecycle(bucket.lifecycle().map(xml -> xml + " "))));
+    start().run();
+    assertEquals(List.of("fatal ", "other "), pages);
   }
 }
