@@ -49,6 +49,11 @@ public final class ParsedDocuments<T> {
     return (T) PARSED.get(new Source(this, text), source -> parser.apply(source.text()));
   }
 
+  /** Whether {@link #of} would now answer without parsing. */
+  public boolean has(String text) {
+    return PARSED.asMap().containsKey(new Source(this, text));
+  }
+
   /** An estimate of the memory of a text in JSON or XML together with what is parsed from it. */
   public static long bytes(String text) {
     long tokens = 0;

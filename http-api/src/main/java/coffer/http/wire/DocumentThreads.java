@@ -9,7 +9,7 @@ import java.util.concurrent.Executors;
  * as large as its text, so only a few are made at once. The {@link BodyBufferBudget} limits the
  * queue.
  */
-final class DocumentThreads {
+public final class DocumentThreads {
   /** Shorter bodies are parsed in about the time that it takes to change threads. */
   private static final int BYTES_MIN = 32 * 1024;
 
@@ -27,7 +27,7 @@ final class DocumentThreads {
   private DocumentThreads() {}
 
   /** Where the request with a body of this length goes on. */
-  static Executor forLength(int bytes) {
+  public static Executor forLength(int bytes) {
     return bytes < BYTES_MIN ? Runnable::run : THREADS;
   }
 }

@@ -30,6 +30,11 @@ public record LifecycleRules(RulesByPrefix<Rule> enabled, Optional<StoreExceptio
         new RulesByPrefix<>(rules.stream().filter(Rule::enabled).toList(), Rule::prefix), refusal);
   }
 
+  /** Whether {@link #of(Bucket)} would now answer without parsing. */
+  public static boolean areParsed(Bucket bucket) {
+    return bucket.lifecycle().map(STORED::has).orElse(true);
+  }
+
   private static LifecycleRules parse(String xml) {
     try {
       return of(LifecycleConfiguration.parse(xml).rules(), Optional.empty());

@@ -10,6 +10,7 @@ import coffer.store.bucket.Bucket;
 import coffer.store.object.ObjectInfo;
 import coffer.store.object.Objects.Handle;
 import coffer.store.object.Plaintext;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -45,7 +46,12 @@ public final class GetObject implements S3Operation {
    */
   private CompletionStage<S3Response> send(S3Call call, Found<Handle> found, SelectedBytes slice) {
     ResponseHeaders.requireSigned(call);
-    var headers = read.headers(call, found.bucket(), found.object().info(), slice);
+    return read.headers(call, found.bucket(), found.object().info(), slice)
+        .thenCompose(headers -> send(call, found, slice, headers));
+  }
+
+  private CompletionStage<S3Response> send(
+      S3Call call, Found<Handle> found, SelectedBytes slice, Map<String, String> headers) {
     var requester = call.requester(found.bucket());
     return call.turn()
         .download(slice.length())

@@ -33,12 +33,15 @@ public final class HeadObject implements S3Operation {
       case PROCEED -> {
         ResponseHeaders.requireSigned(call);
         yield read.select(call, found.bucket(), found.object())
-            .thenApply(
+            .thenCompose(
                 slice ->
-                    new S3Response(
-                        slice.status(),
-                        read.headers(call, found.bucket(), info, slice),
-                        new S3Response.LengthOnly(slice.length())));
+                    read.headers(call, found.bucket(), info, slice)
+                        .thenApply(
+                            headers ->
+                                new S3Response(
+                                    slice.status(),
+                                    headers,
+                                    new S3Response.LengthOnly(slice.length()))));
       }
     };
   }

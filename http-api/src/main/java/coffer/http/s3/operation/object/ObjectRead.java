@@ -128,7 +128,13 @@ public final class ObjectRead {
             });
   }
 
-  Map<String, String> headers(S3Call call, Bucket bucket, ObjectInfo info, SelectedBytes slice) {
+  CompletionStage<Map<String, String>> headers(
+      S3Call call, Bucket bucket, ObjectInfo info, SelectedBytes slice) {
+    return RuleParsing.OF_NODE.using(bucket, () -> allHeaders(call, bucket, info, slice));
+  }
+
+  private Map<String, String> allHeaders(
+      S3Call call, Bucket bucket, ObjectInfo info, SelectedBytes slice) {
     var request = call.request().headers();
     var query = call.request().query();
     var headers = new LinkedHashMap<>(ResponseHeaders.of(bucket, info, request));
