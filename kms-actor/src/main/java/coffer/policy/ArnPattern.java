@@ -8,7 +8,6 @@ import coffer.policy.ConditionOperator.Comparison;
  */
 final class ArnPattern implements Comparison {
   private static final int PARTS = 6;
-  private static final long SPLIT_STEPS = 50;
 
   private final boolean anything;
   private final String[] parts;
@@ -24,8 +23,8 @@ final class ArnPattern implements Comparison {
 
   @Override
   public boolean holdsFor(String arn, Steps steps) {
-    steps.take(SPLIT_STEPS + arn.length());
-    var given = arn.split(":", PARTS);
+    steps.take(PARTS);
+    var given = steps.compared.partsOf(arn, PARTS);
     if (parts.length != PARTS || given.length != PARTS) {
       return anything;
     }

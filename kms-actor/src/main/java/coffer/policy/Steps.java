@@ -12,12 +12,14 @@ public final class Steps {
   public static final int MAX = 2_000_000;
 
   /** Of a request that is evaluated for each of its keys, of which it can have a thousand. */
-  public static final long OF_REQUEST_MAX = 50L * MAX;
+  public static final long OF_REQUEST_MAX = 100L * MAX;
 
   private static final long LOOK_UP = 50;
 
   private final long max;
   private long taken;
+
+  final ComparedText compared = new ComparedText(this);
 
   /** Ends an evaluation. Whoever catches it must deny the request. */
   static final class Exceeded extends RuntimeException {

@@ -92,6 +92,9 @@ public final class Wildcard {
    */
   private static int endByBorders(
       String piece, String text, int from, int end, boolean anyCase, Steps steps) {
+    if (!steps.compared.mayContain(text, piece)) {
+      return -1;
+    }
     // borders[n]: the longest proper beginning of the first n + 1 characters that also ends them.
     var borders = new int[piece.length()];
     for (int at = 1; at < piece.length(); at++) {
@@ -120,7 +123,7 @@ public final class Wildcard {
   }
 
   /** The one character that stands for all that count as the same. */
-  private static char plain(char c, boolean anyCase) {
+  static char plain(char c, boolean anyCase) {
     return switch (c) {
       case LITERAL_STAR -> '*';
       case LITERAL_QUESTION_MARK -> '?';

@@ -46,7 +46,7 @@ final class StepsTest {
         condition("StringLike", "aws:Referer", "*b*", 1000),
         condition("StringEquals", "aws:Referer", "${kms:EncryptionContext:a}b", 1000),
         condition("ArnLike", "aws:SourceArn", "arn:aws:s3:::" + COSTLY, 1),
-        condition("ArnEquals", "aws:SourceArn", "b", 1000),
+        condition("ArnEquals", "aws:SourceArn", "arn:aws:s3:::*b*", 1000),
         condition("ForAnyValue:StringEquals", "aws:TagKeys", "b", 1000),
         condition("ForAnyValue:NumericEquals", "aws:TagKeys", "1", 100),
         condition("ForAnyValue:DateEquals", "aws:TagKeys", "1", 100),

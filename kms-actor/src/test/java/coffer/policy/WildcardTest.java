@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -66,6 +68,50 @@ final class WildcardTest {
     var steps = new Steps();
     assertFalse(Wildcard.matches(pattern, text, false, steps));
     assertTrue(steps.taken() < 3L * (pattern.length() + text.length()), steps.taken() + " steps");
+  }
+
+  @Test
+  void thousandUsualPatternsDoNotEachReadALongKey() {
+    var arn =
+        "arn:aws:s3:::lake/"
+            + "warehouse/year=2026/month=12/day=01/".repeat(27)
+            + "Team-9/team-9-100/part-1";
+    var steps = new Steps();
+    var matching = new ArrayList<String>();
+
+    for (int team = 0; team < 1150; team++) {
+      var name = "team-" + team / 115 + "-" + team % 115;
+      if (ArnPattern.of("arn:aws:s3:::lake/*/" + name + "/*").holdsFor(arn, steps)) {
+        matching.add(name);
+      }
+    }
+
+    assertEquals(List.of("team-9-100"), matching);
+    assertTrue(1000 * steps.taken() < Steps.OF_REQUEST_MAX / 2, steps.taken() + " steps");
+    assertTrue(Wildcard.matches("*TEAM-9/T*", arn, true, steps));
+  }
+
+  @Test
+  void indexOfATextChangesNoAnswer() {
+    var random = new Random(5);
+    for (int turn = 0; turn < 200; turn++) {
+      var text = drawn(random, "abB*", 30);
+      var steps = new Steps();
+      for (int search = 0; search < 50; search++) {
+        var pattern = "*" + Wildcard.literal(drawn(random, "abB*", 1 + random.nextInt(6))) + "*";
+        boolean anyCase = random.nextBoolean();
+        assertEquals(
+            Wildcard.matches(pattern, text, anyCase, new Steps()),
+            Wildcard.matches(pattern, text, anyCase, steps),
+            pattern + " " + text);
+      }
+    }
+  }
+
+  private static String drawn(Random random, String letters, int length) {
+    var text = new StringBuilder();
+    random.ints(length, 0, letters.length()).forEach(at -> text.append(letters.charAt(at)));
+    return text.toString();
   }
 
   @Test
