@@ -123,7 +123,7 @@ DOCUMENTS = {
                                    Size(of_requests.sqs_depth, JSON, number=1, far=10_000)],
     "JSON of KMS": [Size(of_requests.kms_depth, "SerializationException", far=5000)],
     "JSON of a policy": [Size(of_requests.policy_statements, "500|larger than 32768", far=2),
-                         Size(of_requests.policy_depth, "nest|not well-formed", number=1, fails="MalformedPolicy", far=500)],
+                         Size(of_requests.policy_depth, "nest", number=1, fails="MalformedPolicy", far=500)],
     "`manifest.json` of a batch job": [Size(of_jobs.manifest_bytes, "larger than 8 MiB", fails=NO_FILE, far=3),
                                        Size(of_jobs.manifest_files, "more than 100,000 files", number=1, fails=NO_FILE, far=4),
                                        Size(of_jobs.manifest_depth, "more than 16 levels", number=2, fails=NO_FILE, far=10_000)],

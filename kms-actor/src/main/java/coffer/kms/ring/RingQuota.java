@@ -6,18 +6,27 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /**
  * The quota of what every node keeps in memory for accounts. All accounts together may take an
- * eighth of the heap, and one account half of that. The last quarter is for small accounts, so that
- * a few large ones do not keep the others from their first users and keys. A change that does not
- * grow is always allowed. Thread-safe.
+ * eighth of the heap, and one account as much as stays free, so that large ones always leave room
+ * for smaller ones. A change that does not grow is always allowed. Thread-safe.
  */
 public final class RingQuota {
-  private static final int HEAP_DIVISOR = 8;
-  static final long SMALL_BYTES = 128 * 1024;
+  /** Read once, since the JVM's figure varies with the sizes of its generations. */
+  private static final long BYTES_OF_HEAP = Runtime.getRuntime().maxMemory() / 8;
+
+  /**
+   * What a full account may add to things that exist: it must be able to deny, and to replace a
+   * leaked key.
+   */
+  static final long RESERVE_BYTES = 128 * 1024;
+
+  /** What full accounts have used of their reserves. */
+  private final Map<String, Long> overdrawn = new ConcurrentHashMap<>();
 
   private final KeyRing ring;
   private final Function<String, RuntimeException> refusal;
@@ -35,7 +44,7 @@ public final class RingQuota {
 
   /** The memory for the rows of all accounts in this process. */
   static long bytesOfHeap() {
-    return Runtime.getRuntime().maxMemory() / HEAP_DIVISOR;
+    return BYTES_OF_HEAP;
   }
 
   /** As {@link KeyRing#write}; throws the refusal if an account would outgrow its quota. */
@@ -47,9 +56,10 @@ public final class RingQuota {
     try {
       // Read again: a write that is no longer pending is in the contents.
       var now = ring.contents();
+      long free = ring.bytesMax() - now.bytes() - growth - others;
+      boolean ofExisting = writes.stream().anyMatch(write -> before.read(write.id()).isPresent());
       growths.forEach(
-          (account, more) ->
-              require(account, now.bytes(account) + more, now.bytes() + growth, others));
+          (account, more) -> require(account, now.bytes(account) + more, more, free, ofExisting));
       return ring.write(writes).whenComplete((_, _) -> pending.addAndGet(-growth));
     } catch (RuntimeException refused) {
       pending.addAndGet(-growth);
@@ -75,19 +85,23 @@ public final class RingQuota {
     return growths;
   }
 
-  private void require(String account, long own, long all, long pendingBytes) {
-    long allMax = ring.bytesMax();
-    if (own > allMax / 2) {
+  private void require(String account, long own, long growth, long free, boolean ofExisting) {
+    if (own <= free) {
+      overdrawn.remove(account);
+    } else if (!ofExisting || !overdraws(account, growth)) {
       throw refusal.apply(
-          ("The keys, identities, access points and queues of account %s would take more than"
-                  + " their quota of %d bytes of memory. Delete some, or ask the operator for"
-                  + " larger nodes.")
-              .formatted(account, allMax / 2));
+          ("The keys, identities, access points and queues of account %s would take more than their"
+               + " quota of %d bytes of memory, which is half of what other accounts leave. Delete"
+               + " some, or ask the operator for larger nodes.")
+              .formatted(account, Math.max(0, (own + free) / 2)));
     }
-    if (all + pendingBytes > (own <= SMALL_BYTES ? allMax : allMax / 4 * 3)) {
-      throw refusal.apply(
-          "The memory for the keys, identities, access points and queues of all accounts is used"
-              + " up. Delete some, or ask the operator for larger nodes.");
+  }
+
+  private synchronized boolean overdraws(String account, long growth) {
+    long used = overdrawn.getOrDefault(account, 0L) + growth;
+    if (used <= RESERVE_BYTES) {
+      overdrawn.put(account, used);
     }
+    return used <= RESERVE_BYTES;
   }
 }

@@ -141,7 +141,7 @@ final class LargeAccountTest {
   }
 
   @Test
-  void anAccountAboveItsQuotaCanOnlyShrink() {
+  void anAccountAboveItsQuotaCanOnlyChangeWhatItHas() {
     iam.createUser("ann");
     var key =
         text(structure(iam.call("CreateAccessKey", "UserName", "ann"), "AccessKey"), "AccessKeyId");
@@ -155,22 +155,16 @@ final class LargeAccountTest {
             List.of("CreateUser", "UserName", "bob"),
             List.of("CreateGroup", "GroupName", "g"),
             List.of("CreateRole", "RoleName", "s", "AssumeRolePolicyDocument", TRUST),
-            List.of("CreateAccessKey", "UserName", "ann"),
-            List.of("CreatePolicy", "PolicyName", "q", "PolicyDocument", ALL),
-            List.of("CreatePolicyVersion", "PolicyArn", policy, "PolicyDocument", ALL),
-            List.of("AttachUserPolicy", "UserName", "ann", "PolicyArn", policy),
-            List.of("UpdateUser", "UserName", "ann", "NewUserName", "anna"),
-            List.of(
-                "TagRole",
-                "RoleName",
-                "r",
-                "Tags.member.1.Key",
-                "k",
-                "Tags.member.1.Value",
-                "v"))) {
+            List.of("CreatePolicy", "PolicyName", "q", "PolicyDocument", ALL))) {
       var parameters = call.subList(1, call.size()).toArray(String[]::new);
       assertEquals(Code.LimitExceeded, iam.refused(call.getFirst(), parameters), call.getFirst());
     }
+    iam.call("PutRolePolicy", "RoleName", "r", "PolicyName", "revoke", "PolicyDocument", ALL);
+    iam.call("DeleteRolePolicy", "RoleName", "r", "PolicyName", "revoke");
+    iam.call("AttachUserPolicy", "UserName", "ann", "PolicyArn", policy);
+    iam.call("DetachUserPolicy", "UserName", "ann", "PolicyArn", policy);
+    iam.call("CreatePolicyVersion", "PolicyArn", policy, "PolicyDocument", ALL);
+    iam.call("DeletePolicyVersion", "PolicyArn", policy, "VersionId", "v2");
     iam.call("PutUserPolicy", "UserName", "ann", "PolicyName", "p", "PolicyDocument", ALL);
     iam.call("UpdateAccessKey", "UserName", "ann", "AccessKeyId", key, "Status", "Inactive");
     iam.call("DeleteAccessKey", "UserName", "ann", "AccessKeyId", key);

@@ -58,23 +58,18 @@ final class LargeKeyRingTest {
   }
 
   @Test
-  void anAccountAboveItsQuotaCanOnlyShrinkAndChangeStates() {
+  void anAccountAboveItsQuotaCanOnlyChangeWhatItHas() {
     var key = kms.key();
     kms.call(new CreateAlias.Request("alias/a", key));
     kms.call(new UpdateKeyDescription.Request(key, "long"));
     kms.ring.bytesMax(2);
+    kms.rotate(key);
+    kms.call(new TagResource.Request(key, List.of(new Tag("k", "v"))));
+    kms.allowOrDeny(
+        key,
+        "{\"Effect\":\"Deny\",\"Principal\":\"*\",\"Action\":\"kms:Sign\",\"Resource\":\"*\"}");
     List<Executable> growing =
-        List.of(
-            kms::key,
-            () -> kms.rotate(key),
-            () -> kms.call(new CreateAlias.Request("alias/b", key)),
-            () -> kms.call(new UpdateKeyDescription.Request(key, "longer")),
-            () -> kms.call(new TagResource.Request(key, List.of(new Tag("k", "v")))),
-            () ->
-                kms.allowOrDeny(
-                    key,
-                    "{\"Effect\":\"Deny\",\"Principal\":\"*\",\"Action\":\"kms:Sign\",\"Resource\":\"*\"}"
-                        + " ".repeat(1000)));
+        List.of(kms::key, () -> kms.call(new CreateAlias.Request("alias/b", key)));
     for (var call : growing) {
       assertEquals(Code.LimitExceededException, assertThrows(KmsException.class, call).code());
     }

@@ -41,13 +41,30 @@ final class RingQuotaTest {
   void largeAccountsLeaveRoomForSmallOnes() {
     ring.bytesMax(4 * MIB);
     assertJustBelow(2 * MIB, fill("first"));
-    fill("second");
-    assertJustBelow(3 * MIB, ring.contents().bytes());
-    assertJustBelow(RingQuota.SMALL_BYTES, fill("third"));
-    for (int account = 0; account < 20; account++) {
-      fill("small" + account);
+    for (var account : List.of("second", "third", "fourth")) {
+      long left = 4 * MIB - ring.contents().bytes();
+      assertJustBelow(left / 2, fill(account));
     }
-    assertJustBelow(4 * MIB, ring.contents().bytes());
+  }
+
+  @Test
+  void fullAccountCanStillChangeWhatItHasWithinItsReserve() {
+    ring.bytesMax(4 * MIB);
+    fill("first");
+    fill("second");
+    long full = ring.contents().bytes("first");
+
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> {
+          for (int turn = 0; turn < 1000; turn++) {
+            var row = ring.contents().read("key/first/0").orElseThrow();
+            quota.write(
+                List.of(new Write(row.id(), row.version(), new byte[row.value().length + 1000])));
+          }
+        });
+
+    assertJustBelow(full + RingQuota.RESERVE_BYTES, ring.contents().bytes("first"));
   }
 
   @ParameterizedTest
