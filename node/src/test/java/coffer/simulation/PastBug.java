@@ -38,9 +38,7 @@ enum PastBug {
   /** A log that had failed one flush stayed closed until an operator restarted the node. */
   FAILED_LOG_STAYS_CLOSED(List.of(Fault.FAILING_FLUSHES), skipping("index.DiskFaultHandler#check")),
   /** A download broke when the grace period of its replaced object ended. */
-  DOWNLOAD_LOSES_ITS_BLOB(
-      List.of(Fault.SLOW_DOWNLOAD),
-      patch("object.hold.ReadHolds#during", arguments -> arguments[2])),
+  DOWNLOAD_LOSES_ITS_BLOB(List.of(Fault.SLOW_DOWNLOAD), skipping("object.hold.ReadHolds$Hold#add")),
   /** An upload that waited for its client did not notice that nodes had forgotten its shards. */
   UPLOAD_MISSES_RESTARTS(
       List.of(Fault.ROLLING_RESTART), returning("storage.coded.ShardLane#waitsForClient", false)),

@@ -278,7 +278,9 @@ final class ChecksumStore {
   /** Those that any row has in base64, in hex or as bytes. */
   List<String> digestsInRows() {
     var text = new StringBuilder();
-    rows.forEach(new byte[0], (_, value) -> text.append(new String(value, ISO_8859_1)));
+    for (byte kind = RowKeys.META; kind <= RowKeys.JOB; kind++) {
+      rows.forEach(RowKeys.kind(kind), (_, value) -> text.append(new String(value, ISO_8859_1)));
+    }
     return Stream.concat(
             digests.stream(), answers.stream().flatMap(Optional::stream).map(Checksum::value))
         .map(value -> value.replaceFirst("-.*", ""))
