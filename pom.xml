@@ -38,7 +38,7 @@
     <correttocrypto.version>2.5.0</correttocrypto.version>
     <!-- Error Prone runs its default checks, except for these:
       AddressSelection: addresses are literals, which have one address
-      AnnotateFormatMethod: needs an annotation of Error Prone, which only the node has
+      AnnotateFormatMethod: needs an annotation of Error Prone, which not every module has
       ArrayRecordComponent: records hold keys and ciphertext as byte arrays and are not compared by them
       ByteBufferBackingArray: these buffers are allocated on the heap by their callers
       DefaultCharset: it is UTF-8 since JDK 18

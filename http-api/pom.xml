@@ -84,5 +84,11 @@
       <artifactId>uplot</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <!-- For @GuardedBy, which .ci/lint checks. No node loads it. -->
+    <dependency>
+      <groupId>com.google.errorprone</groupId>
+      <artifactId>error_prone_annotations</artifactId>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 </project>
