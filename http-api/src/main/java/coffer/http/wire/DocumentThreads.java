@@ -11,7 +11,7 @@ import java.util.concurrent.Executors;
  */
 public final class DocumentThreads {
   /** Shorter bodies are parsed in about the time that it takes to change threads. */
-  private static final int BYTES_MIN = 32 * 1024;
+  public static final int BYTES_MIN = 32 * 1024;
 
   /** There is a thread for every four cores, if the heap has this much for each. */
   private static final long HEAP_BYTES_PER_THREAD = 512L << 20;
