@@ -386,7 +386,7 @@ public final class XmlBodies {
                   text("ChecksumXXHASH64", STRING).optional(),
                   text("ChecksumXXHASH3", STRING).optional(),
                   text("ChecksumXXHASH128", STRING).optional())
-              .times(1, 10_000));
+              .times(0, 10_000));
 
   private XmlBodies() {}
 }

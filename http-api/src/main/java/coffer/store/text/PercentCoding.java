@@ -1,9 +1,9 @@
 package coffer.store.text;
 
-import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.Optional;
 
 /** Percent-encoding (RFC 3986) of UTF-8 text, with the rules of SigV4 and S3. */
@@ -22,8 +22,9 @@ public final class PercentCoding {
       return Optional.of(raw);
     }
     try {
-      var source = StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(raw));
-      var bytes = ByteBuffer.allocate(source.remaining());
+      var source = StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(raw.toCharArray()));
+      // Decodes in place, since the result is never longer.
+      var bytes = source.duplicate();
       while (source.hasRemaining()) {
         byte next = source.get();
         if (next == '%') {
@@ -75,6 +76,6 @@ public final class PercentCoding {
 
   /** The value of a hex digit, or -1. */
   private static int digit(byte c) {
-    return c < 0 ? -1 : Character.digit((char) c, 16);
+    return HexFormat.isHexDigit(c) ? HexFormat.fromHexDigit(c) : -1;
   }
 }

@@ -8,8 +8,7 @@ import java.util.Optional;
  * is accepted, without a DOCTYPE or custom entities, and depth and size are limited.
  *
  * @param name the local name
- * @param text the element's character data, verbatim; usually white space if the element has
- *     children
+ * @param text the element's character data, verbatim; empty for white space between children
  * @param attributes names of unexpected attributes; {@code xsi:type} and similar ones are omitted
  */
 public record XmlElement(
@@ -46,7 +45,7 @@ public record XmlElement(
   }
 
   XmlElement withText(String changed) {
-    return new XmlElement(name, changed, children, attributes);
+    return changed.equals(text) ? this : new XmlElement(name, changed, children, attributes);
   }
 
   XmlElement withChildren(List<XmlElement> changed) {

@@ -24,9 +24,25 @@ final class XmlParser {
 
   private XmlParser() {}
 
-  /** An open element. */
-  private record OpenElement(
-      String name, StringBuilder text, List<XmlElement> children, List<String> attributes) {}
+  /**
+   * An open element. Its text and children are at the end of buffers that all elements share.
+   *
+   * @param textFrom where its text begins
+   * @param childrenFrom where its children begin
+   */
+  private record OpenElement(String name, List<String> attributes, int textFrom, int childrenFrom) {
+
+    /** Takes its content out of the buffers. White space between children is dropped. */
+    XmlElement close(StringBuilder texts, List<XmlElement> elements) {
+      var own = elements.subList(childrenFrom, elements.size());
+      var children = own.isEmpty() ? List.<XmlElement>of() : List.copyOf(own);
+      var text = texts.substring(textFrom);
+      own.clear();
+      texts.setLength(textFrom);
+      return new XmlElement(
+          name, children.isEmpty() || !text.isBlank() ? text : "", children, attributes);
+    }
+  }
 
   static XmlElement parse(byte[] document, String root) {
     if (document.length > BYTES_MAX) {
@@ -74,7 +90,8 @@ final class XmlParser {
       throws XMLStreamException {
     checkDeclaration(reader);
     var begun = new ArrayDeque<OpenElement>();
-    @Nullable XmlElement root = null;
+    var texts = new StringBuilder();
+    var closed = new ArrayList<XmlElement>();
     int elements = 0;
     while (reader.hasNext()) {
       switch (reader.next()) {
@@ -88,31 +105,17 @@ final class XmlParser {
           }
           begun.push(
               new OpenElement(
-                  reader.getLocalName(),
-                  new StringBuilder(),
-                  new ArrayList<>(),
-                  attributes(reader)));
+                  reader.getLocalName(), attributes(reader), texts.length(), closed.size()));
         }
         case XMLStreamConstants.END_ELEMENT -> {
           characters.passedTag();
-          var ended = begun.pop();
-          var element =
-              new XmlElement(
-                  ended.name(), ended.text().toString(), ended.children(), ended.attributes());
-          var parent = begun.peek();
-          if (parent == null) {
-            root = element;
-          } else {
-            parent.children().add(element);
-          }
+          closed.add(begun.pop().close(texts, closed));
         }
         case XMLStreamConstants.CHARACTERS, XMLStreamConstants.CDATA, XMLStreamConstants.SPACE -> {
           var within = begun.peek();
           if (within != null) {
-            XmlCharacters.checkText(within.text().length() + reader.getTextLength());
-            within
-                .text()
-                .append(reader.getTextCharacters(), reader.getTextStart(), reader.getTextLength());
+            XmlCharacters.checkText(texts.length() - within.textFrom() + reader.getTextLength());
+            texts.append(reader.getTextCharacters(), reader.getTextStart(), reader.getTextLength());
           }
         }
         case XMLStreamConstants.DTD, XMLStreamConstants.ENTITY_REFERENCE ->
@@ -120,10 +123,10 @@ final class XmlParser {
         default -> {} // comments, processing instructions, the end
       }
     }
-    if (root == null) {
+    if (closed.isEmpty()) {
       throw malformed("it is empty");
     }
-    return root;
+    return closed.getFirst();
   }
 
   /**

@@ -5,11 +5,13 @@ import coffer.http.error.S3Exception;
 import coffer.http.wire.XmlBodies;
 import coffer.store.text.XmlElement;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** The CORS configuration of a bucket. See the AWS page "Elements of a CORS configuration". */
 public record CorsConfiguration(List<Rule> rules) {
@@ -42,10 +44,15 @@ public record CorsConfiguration(List<Rule> rules) {
     }
 
     private boolean permits(String origin, String method, List<String> requested) {
-      return methods.contains(method)
-          && origins.stream().anyMatch(pattern -> matches(pattern, origin))
-          && requested.stream()
-              .allMatch(header -> headers.stream().anyMatch(pattern -> matches(pattern, header)));
+      if (!methods.contains(method)
+          || origins.stream().noneMatch(pattern -> matcher(pattern).test(origin))) {
+        return false;
+      }
+      var left = new ArrayList<>(requested);
+      for (int at = 0; at < headers.size() && !left.isEmpty(); at++) {
+        left.removeIf(matcher(headers.get(at)));
+      }
+      return left.isEmpty();
     }
   }
 
@@ -144,14 +151,15 @@ public record CorsConfiguration(List<Rule> rules) {
     return rules.stream().filter(rule -> rule.permits(origin, method, requested)).findFirst();
   }
 
-  private static boolean matches(String pattern, String text) {
+  private static Predicate<String> matcher(String pattern) {
     int star = pattern.indexOf(ANY);
-    int end = pattern.length() - star - 1;
-    return star < 0
-        ? pattern.equals(text)
-        : text.length() >= pattern.length() - 1
-            && text.regionMatches(0, pattern, 0, star)
-            && text.regionMatches(text.length() - end, pattern, star + 1, end);
+    if (star < 0) {
+      return pattern::equals;
+    }
+    var start = pattern.substring(0, star);
+    var end = pattern.substring(star + 1);
+    return text ->
+        text.length() >= pattern.length() - 1 && text.endsWith(end) && text.startsWith(start);
   }
 
   private static S3Exception invalid(String message) {

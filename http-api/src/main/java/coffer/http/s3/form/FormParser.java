@@ -40,8 +40,11 @@ final class FormParser {
 
   private State state = State.VALUE;
 
-  /** The data that is not parsed yet. */
+  /** The data that is not parsed yet, from {@link #start} on. */
   private byte[] rest = LINE_END;
+
+  /** Zero except while the fields of one piece are parsed. */
+  private int start;
 
   /** The part of {@link #rest} that is known not to hold what the state looks for. */
   private int searched;
@@ -69,6 +72,7 @@ final class FormParser {
     while (state != State.FILE && state != State.AFTER_FILE && parseField(events)) {
       // Continues with the next element.
     }
+    dropParsed();
     if (state == State.FILE) {
       parseFile(events);
     } else if (state == State.AFTER_FILE) {
@@ -109,12 +113,12 @@ final class FormParser {
 
   private boolean parseValue() {
     int end = delimiter.indexIn(rest, searched);
-    searched = Math.max(0, rest.length - delimiter.length() + 1);
+    searched = Math.max(start, rest.length - delimiter.length() + 1);
     if (end < 0) {
       return false;
     }
     if (!name.isEmpty()) {
-      add(name, PartHead.text(rest, 0, end));
+      add(name, PartHead.text(rest, start, end));
     }
     proceed(State.BOUNDARY, end + delimiter.length());
     return true;
@@ -133,7 +137,7 @@ final class FormParser {
   }
 
   private boolean parseBoundary() {
-    if (startsWith(rest, 0, "--")) {
+    if (startsWith(rest, start, "--")) {
       throw new S3Exception(
           S3Error.InvalidArgument,
           "POST requires exactly one file upload per request.",
@@ -143,7 +147,7 @@ final class FormParser {
     if (end < 0) {
       return false;
     }
-    for (int at = 0; at < end; at++) {
+    for (int at = start; at < end; at++) {
       if (rest[at] != ' ' && rest[at] != '\t') {
         throw malformed("a line begins with the boundary and goes on");
       }
@@ -158,7 +162,7 @@ final class FormParser {
     if (end < 0) {
       return false;
     }
-    var head = PartHead.parse(PartHead.text(rest, 0, end));
+    var head = PartHead.parse(PartHead.text(rest, start, end));
     name = head.name();
     if (name.equals("file")) {
       events.add(new FormEvent.Fields(new Form(fields, head.filename())));
@@ -178,6 +182,7 @@ final class FormParser {
     }
     if (end >= 0) {
       proceed(State.AFTER_FILE, end + delimiter.length());
+      dropParsed();
       requireShort(rest.length);
       requireBoundaryEnd();
     } else {
@@ -191,21 +196,28 @@ final class FormParser {
     }
   }
 
-  private void proceed(State next, int parsed) {
-    parsedBytes += parsed;
+  private void proceed(State next, int to) {
+    parsedBytes += to - start;
     if (next != State.AFTER_FILE) {
-      // Before the next field, since each costs a copy of the rest.
       requireShort(parsedBytes);
     }
-    rest = Arrays.copyOfRange(rest, parsed, rest.length);
-    searched = 0;
+    start = to;
+    searched = to;
     state = next;
+  }
+
+  private void dropParsed() {
+    if (start > 0) {
+      rest = Arrays.copyOfRange(rest, start, rest.length);
+      searched -= start;
+      start = 0;
+    }
   }
 
   /** Finds a text in the data, without searching the same bytes again when more has arrived. */
   private int find(byte[] wanted) {
     int found = indexOf(rest, wanted, searched);
-    searched = Math.max(0, rest.length - wanted.length + 1);
+    searched = Math.max(start, rest.length - wanted.length + 1);
     return found;
   }
 

@@ -48,7 +48,7 @@ public final class ObjectKeys {
       return StandardCharsets.UTF_8
           .newEncoder()
           .onMalformedInput(CodingErrorAction.REPORT)
-          .encode(CharBuffer.wrap(key))
+          .encode(CharBuffer.wrap(key.toCharArray()))
           .remaining();
     } catch (CharacterCodingException e) {
       throw new S3Exception(S3Error.InvalidArgument, "An object key must be valid UTF-8.");

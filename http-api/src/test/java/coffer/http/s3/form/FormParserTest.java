@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.http.error.S3Exception;
+import com.sun.management.ThreadMXBean;
 import java.io.ByteArrayOutputStream;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -48,6 +50,23 @@ final class FormParserTest {
 
   private static String code(String text) {
     return assertThrows(S3Exception.class, () -> parse(text, text.length())).error().code();
+  }
+
+  @Test
+  void fieldsDoNotCopyTheFileThatArrivesWithThem() {
+    var form = new StringBuilder();
+    for (int field = 0; field < 300; field++) {
+      form.append(part("name=f" + field, ""));
+    }
+    var piece = ByteString.fromString(form + part("name=file", "k".repeat(1 << 20)));
+    var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+
+    long before = threads.getCurrentThreadAllocatedBytes();
+    var events = new FormParser(BOUNDARY).accept(piece);
+    long allocated = threads.getCurrentThreadAllocatedBytes() - before;
+
+    assertEquals(2, events.size());
+    assertTrue(allocated < 10L * piece.size(), allocated + " bytes");
   }
 
   @Test

@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /** The body of CompleteMultipartUpload. */
 public final class CompleteRequest {
-  private static final String ROOT = "CompleteMultipartUpload";
+
   private static final String CHECKSUM_PREFIX = "Checksum";
 
   private CompleteRequest() {}
@@ -27,10 +27,13 @@ public final class CompleteRequest {
    *     parts; InvalidPartOrder; InvalidArgument for invalid part numbers
    */
   public static List<ListedPart> parse(byte[] document) {
-    if (document.length == 0 || XmlElement.parse(document, ROOT).children().isEmpty()) {
+    if (document.length == 0) {
       throw withoutParts();
     }
     var root = XmlBodies.COMPLETE_UPLOAD.read(document);
+    if (root.children().isEmpty()) {
+      throw withoutParts();
+    }
     var parts = root.children().stream().map(CompleteRequest::part).toList();
     for (var i = 1; i < parts.size(); i++) {
       if (parts.get(i).number() <= parts.get(i - 1).number()) {
