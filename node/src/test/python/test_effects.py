@@ -16,6 +16,11 @@ class Table(unittest.TestCase):
         self.assertEqual([], inventory.route_problems(table.routes(), inventory.sources()))
         self.assertEqual([], inventory.task_problems(table.TASKS, inventory.sources()))
 
+    def test_resumed_work_counts_its_crashes(self):
+        self.assertEqual([], inventory.crash_problems(table.TASKS, table.COUNTED, table.UNCOUNTED, inventory.sources()))
+        self.assertEqual(["new is neither counted nor excused.", "Old counts no crashes."],
+                         inventory.crash_problems({"new": {WRITES: Excepted("Lifecycle")}}, {"Old": "old"}, {}, {"Old": ""}))
+
     def test_what_is_not_denied_here_has_a_reason_or_another_test(self):
         of_routes = [route.effects for route in table.routes()]
         self.assertTrue(all(effects and all(effects.values()) for effects in of_routes))

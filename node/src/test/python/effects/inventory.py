@@ -6,7 +6,7 @@ import re
 
 from model_walk.walk import matches
 
-from .table import Excepted, Proven
+from .table import UPKEEP, Excepted, Proven
 
 CHECKOUT = pathlib.Path(__file__).parents[5]
 # What the gateway calls requests that have a table of their own, or no route.
@@ -67,6 +67,16 @@ def task_problems(tasks, classes):
     found, listed = sorted(started(classes)), " ".join(tasks)
     return ([f"{name} is not in effects/table.py." for name in found if not matches(name, listed)]
             + [f"{pattern} starts no task." for pattern in listed.split() if not any(matches(name, pattern) for name in found)])
+
+
+def crash_problems(tasks, counted, uncounted, classes):
+    """Work for an account must not be resumed for ever if it ends its node."""
+    listed = " ".join([*counted.values(), *uncounted.values()]).split()
+    acting = " ".join(names for names, effects in tasks.items() if set(effects.values()) - {UPKEEP}).split()
+    counting = {name for name, text in classes.items() if re.search(r"crashes(\(\))?\s*\.(begin|run)\(", text)}
+    return ([f"{name} is neither counted nor excused." for name in acting if name not in listed]
+            + [f"{name} is not in COUNTED." if name in counting else f"{name} counts no crashes."
+               for name in sorted(counting ^ set(counted))])
 
 
 def excuse_problems(guards):

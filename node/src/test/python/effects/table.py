@@ -275,6 +275,26 @@ TASKS = {
        kms/rootkey/OutsideSeal node/config/seal/SealProgram""": {},
 }
 
+# Each task that acts for an account is in one of these two tables. This one has the tasks by the class that counts their crashes.
+COUNTED = {
+    "http/batch/JobRunner": "node/start/NodeJobs:review-of-jobs http/batch/JobRunner http/batch/Execution http/batch/Transfers",
+    "http/event/webhook/Courier": """outbound/OutboundClient http/event/webhook/Courier:* http/event/webhook/Webhooks
+       node/start/event/NodeTargets:review-of-webhooks""",
+    "http/observe/inventory/InventoryRun": "node/start/Deliveries:inventory",
+    "node/object/lifecycle/LifecycleRun": "node/object/lifecycle/Housekeeping:lifecycle",
+    "node/replication/Replicator": "node/replication/Lane node/replication/Replicator:replication",
+    "node/start/KeyServices": "node/start/KeyServices:review-of-key-policies",
+    "node/start/LegacyConfigurations": "node/start/ClientServices:review-of-configurations",
+    "node/start/NodeChecksums": "node/start/NodeChecksums:sealing-of-old-checksums",
+}
+UNCOUNTED = {
+    "A start does not resume it.": "http/observe/delivery/LogDelivery:log-delivery http/s3/operation/object/ReencryptObject",
+    "The operator writes its input.": "node/start/NodeDeclarations:declarations",
+    "It handles only small rows, and for all accounts at once.": """node/start/NodeJobs:expiry-of-jobs
+       node/index/outbox/ReplicatedOutboxes node/start/NodeEvents:bounds-of-outboxes
+       node/start/KeyServices:key-rotation-and-deletion""",
+}
+
 
 class Route(NamedTuple):
     service: str

@@ -5,14 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.worker.CrashCounts.Attempt;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,21 +32,25 @@ final class CrashCountsTest {
   }
 
   private CrashCounts start() {
-    return new CrashCounts(folder, Clock.offset(Clock.systemUTC(), lead));
+    return new CrashCounts(folder, () -> Instant.now().plus(lead));
   }
 
-  /** Ends processes within a step. Each successor gets the files as they were at that moment. */
-  private void end(int times, Consumer<CrashCounts> last) {
+  /** Waits as a suspect must. */
+  private Attempt begin(CrashCounts counts, String work) {
+    try {
+      return counts.begin(work, "the work");
+    } catch (DeferredException deferred) {
+      lead = lead.plus(CrashCounts.TRIAL);
+      return counts.begin(work, "the work");
+    }
+  }
+
+  /** Ends processes within an attempt. Each successor gets the files as they were then. */
+  private void end(int times, BiConsumer<CrashCounts, Attempt> last) {
     for (int time = 0; time < times; time++) {
       var counts = start();
-      folder =
-          counts.step(
-              "work",
-              "the work",
-              () -> {
-                last.accept(counts);
-                return copy();
-              });
+      last.accept(counts, begin(counts, "work"));
+      folder = copy();
     }
   }
 
@@ -59,13 +67,15 @@ final class CrashCountsTest {
   }
 
   private void crash(int times) {
-    end(times, _ -> {});
+    end(times, (_, _) -> {});
   }
 
   private boolean runs(String work) {
     try {
-      return start().step(work, "the work", () -> true);
-    } catch (IllegalStateException suspended) {
+      begin(start(), work).close();
+      return true;
+    } catch (DeferredException suspended) {
+      assertTrue(suspended.isSuspended());
       assertTrue(String.valueOf(suspended.getMessage()).startsWith("the work is suspended"));
       return false;
     }
@@ -90,16 +100,74 @@ final class CrashCountsTest {
   @Test
   void progressBeginsTheCountAnew() {
     crash(4);
-    start().progressed("work");
-    crash(4);
+    end(20, (_, attempt) -> attempt.progressed());
+    crash(3);
     assertTrue(runs("work"));
   }
 
   @Test
+  void endOfAPieceIsProgressOnlyAfterTheTrial() {
+    end(
+        20,
+        (_, attempt) -> {
+          lead = lead.plus(CrashCounts.TRIAL);
+          attempt.outlived();
+        });
+    assertTrue(runs("work"));
+    end(4, (_, attempt) -> attempt.outlived());
+    assertFalse(runs("work"));
+  }
+
+  @Test
+  void onlyTheFirstProgressIsWritten() throws IOException {
+    crash(1);
+    var attempt = begin(start(), "work");
+    attempt.progressed();
+    Files.delete(folder.toFile().listFiles()[0].toPath());
+    attempt.progressed();
+    attempt.outlived();
+    assertEquals(List.of(), List.of(folder.toFile().list()));
+  }
+
+  /** The culprit ends the node at once, and the others need a second to make progress. */
+  @Test
+  void workBesideTheCauseIsNotSuspended() {
+    var others = IntStream.range(0, 30).mapToObj(number -> "other " + number).toList();
+    for (int crashes = 0; crashes < CrashCounts.CRASHES_MAX; crashes++) {
+      var counts = start();
+      var begun = new HashMap<String, Attempt>();
+      while (!begun.containsKey("work")) {
+        begun.values().forEach(Attempt::progressed);
+        lead = lead.plusSeconds(1);
+        for (var work : Stream.concat(others.stream(), Stream.of("work")).toList()) {
+          try {
+            begun.computeIfAbsent(work, _ -> counts.begin(work, work));
+          } catch (DeferredException deferred) {
+            assertFalse(deferred.isSuspended(), work);
+          }
+        }
+      }
+      folder = copy();
+    }
+    assertFalse(runs("work"));
+    assertEquals(others, others.stream().filter(this::runs).toList());
+  }
+
+  @Test
+  void deletingTheFolderResumesWork() throws IOException {
+    crash(CrashCounts.CRASHES_MAX);
+    var counts = start();
+    assertThrows(DeferredException.class, () -> counts.begin("work", "it"));
+    Files.move(folder, root.resolve("deleted"));
+    counts.begin("work", "it").close();
+    assertTrue(Files.isDirectory(folder));
+  }
+
+  @Test
   void orderlyStopsAndFailuresDoNotCount() {
-    end(CrashCounts.CRASHES_MAX, CrashCounts::close);
+    end(CrashCounts.CRASHES_MAX, (counts, _) -> counts.close());
     assertThrows(
-        NumberFormatException.class, () -> start().step("work", "it", () -> Long.valueOf("")));
+        NumberFormatException.class, () -> start().run("work", "it", () -> Long.valueOf("")));
     assertEquals(List.of(), List.of(folder.toFile().list()));
   }
 

@@ -10,6 +10,9 @@ import coffer.metrics.Metrics;
 import coffer.store.job.Job;
 import coffer.store.job.JobStatus;
 import coffer.store.job.Jobs;
+import coffer.worker.CrashCounts;
+import coffer.worker.CrashCounts.Attempt;
+import coffer.worker.DeferredException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -20,6 +23,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -33,7 +37,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The work on the jobs of all accounts, on the node that leads. Each step of a job has a thread,
  * and where more are due than may be taken at once, they take turns. Nothing that it remembers
- * matters after a crash or an election: see {@link Attempts} for jobs that cause crashes.
+ * matters after a crash or an election. A job fails if {@link CrashCounts} suspends its step.
  */
 public final class JobRunner implements AutoCloseable {
   /** The time between two calls of {@link #review} while there are jobs. */
@@ -59,12 +63,19 @@ public final class JobRunner implements AutoCloseable {
   /** A manifest or report is given up after so many failures in a row, about a quarter hour. */
   static final int FAILURES_MAX = 35;
 
+  static final Job.Cause GIVEN_UP =
+      new Job.Cause(
+          "InternalError",
+          ("The job was given up: %d times in a row, its node ended abruptly before it made"
+                  + " progress. The job may be the cause; ask the operator before you repeat it.")
+              .formatted(CrashCounts.CRASHES_MAX));
+
   private static final Backoff RETRY = new Backoff(REVIEW_INTERVAL, Duration.ofSeconds(30));
   private static final Duration CLOSE_TIME = Duration.ofSeconds(5);
-  private static final Duration NOTE_TIME = Duration.ofSeconds(1);
+  private static final Duration DEFERRAL = Duration.ofSeconds(1);
 
   private final JobResources shared;
-  private final Attempts attempts;
+  private final CrashCounts crashes;
   private final Roles roles;
   private final BooleanSupplier leads;
   private final LongSupplier nanoTime;
@@ -87,11 +98,8 @@ public final class JobRunner implements AutoCloseable {
     volatile int failures;
     volatile long nextAt = begunAt;
 
-    /** Whether the job has waited as a suspect. */
-    volatile boolean rested;
-
-    /** Whether this node has outlived the last attempt, even if it could not store that. */
-    volatile boolean outlived;
+    /** Whether the log says that the job waits because of crashes. */
+    volatile boolean deferred;
 
     /**
      * @param before the last turn of the same step
@@ -100,8 +108,7 @@ public final class JobRunner implements AutoCloseable {
       this.due = due;
       if (before != null) {
         this.failures = before.failures;
-        this.rested = before.rested;
-        this.outlived = before.outlived;
+        this.deferred = before.deferred;
       }
       this.thread = Thread.ofVirtual().name("coffer-job").unstarted(() -> take(this));
     }
@@ -124,17 +131,24 @@ public final class JobRunner implements AutoCloseable {
       Materializer streams,
       Pace pace,
       BooleanSupplier leads,
+      CrashCounts crashes,
       InstantSource clock) {
     this(
         new JobResources(jobs, pace, clock),
         AssumedRole.of(gateway, new Transfers(streams, pace)),
         leads,
+        crashes,
         System::nanoTime);
   }
 
-  JobRunner(JobResources shared, Roles roles, BooleanSupplier leads, LongSupplier nanoTime) {
+  JobRunner(
+      JobResources shared,
+      Roles roles,
+      BooleanSupplier leads,
+      CrashCounts crashes,
+      LongSupplier nanoTime) {
     this.shared = shared;
-    this.attempts = new Attempts(shared.jobs());
+    this.crashes = crashes;
     this.roles = roles;
     this.leads = leads;
     this.nanoTime = nanoTime;
@@ -263,54 +277,53 @@ public final class JobRunner implements AutoCloseable {
     }
   }
 
-  /** An error of the JVM leaves the attempt unended, as the end of the process does. */
+  /** An error of the JVM leaves the attempt open, as the end of the process does. */
   private void attempt(Turn turn, JobSteps steps) throws InterruptedException {
-    if (!Attempts.counts(turn.due.step())) {
+    var due = turn.due;
+    if (!due.step().readsInput()) {
       take(turn, steps);
       return;
     }
-    var job = turn.due.job();
-    var step = turn.due.step();
-    int unended =
-        turn.outlived
-            ? 0
-            : shared
-                .jobs()
-                .find(job.account(), job.id())
-                .map(now -> Attempts.unended(now, step))
-                .orElse(0);
-    if (unended >= Attempts.UNENDED_MAX) {
-      steps.fail(step, job, Attempts.GIVEN_UP);
-    } else if (unended >= Attempts.SUSPECT && !turn.rested) {
-      var rest = Attempts.rest(job, unended);
-      LOG.warn(
-          "step {} of job {} did not end {} times, and goes on in {} s",
-          step,
-          job.id(),
-          unended,
-          rest.toSeconds());
-      turn.rested = true;
-      turn.nextAt = nanoTime.getAsLong() + rest.toNanos();
-    } else {
-      turn.outlived = false;
-      try {
-        attempts.begin(job, step, unended);
-        take(turn, steps);
-      } catch (RuntimeException | InterruptedException ended) {
-        end(turn);
-        throw ended;
-      }
-      end(turn);
+    Attempt attempt;
+    try {
+      attempt = crashes.begin(place(due), "job " + due.job().id());
+    } catch (DeferredException deferred) {
+      defer(turn, steps, deferred);
+      return;
     }
+    try {
+      take(turn, steps);
+    } catch (RuntimeException | InterruptedException failed) {
+      end(attempt);
+      throw failed;
+    }
+    end(attempt);
   }
 
-  private void end(Turn turn) {
-    turn.outlived = true;
-    try {
-      attempts.end(turn.due.job());
-    } catch (RuntimeException unavailable) {
-      LOG.debug("the end of a step was not stored: {}", Reason.of(unavailable));
+  /** Any progress of the job, also on another node, begins a new count. */
+  private String place(Due due) {
+    var job = shared.jobs().find(due.job().account(), due.job().id()).orElse(due.job());
+    var at = job.progress();
+    return "%s/%s/%d/%d/%d"
+        .formatted(job.id(), due.step(), at.total(), at.done(), Objects.hashCode(at.position()));
+  }
+
+  private void defer(Turn turn, JobSteps steps, DeferredException deferred) {
+    if (deferred.isSuspended()) {
+      LOG.warn("job {} is given up, since it may have ended this node", turn.due.job().id());
+      steps.fail(turn.due.step(), turn.due.job(), GIVEN_UP);
+      return;
     }
+    if (!turn.deferred) {
+      LOG.warn("{}", Reason.of(deferred));
+    }
+    turn.deferred = true;
+    turn.nextAt = nanoTime.getAsLong() + DEFERRAL.toNanos();
+  }
+
+  private static void end(Attempt attempt) {
+    attempt.progressed();
+    attempt.close();
   }
 
   private static void take(Turn turn, JobSteps steps) throws InterruptedException {
@@ -370,9 +383,6 @@ public final class JobRunner implements AutoCloseable {
       for (var turn : last) {
         turn.thread.join(Duration.ofNanos(Math.max(0, end - System.nanoTime())));
       }
-      // A stop is no crash, also for a step that takes longer than the stop may.
-      var late = last.stream().filter(turn -> turn.thread.isAlive()).toList();
-      Thread.ofVirtual().name("coffer-job").start(() -> late.forEach(this::end)).join(NOTE_TIME);
     } catch (InterruptedException hurried) {
       Thread.currentThread().interrupt();
     }

@@ -29,7 +29,15 @@ final class Schedule {
     /** Writes the report. */
     END,
     /** Deletes the stored tasks and results. */
-    ARCHIVE
+    ARCHIVE;
+
+    /** Whether it reads what users gave. The others change only the job's own rows. */
+    boolean readsInput() {
+      return switch (this) {
+        case PREPARE, RUN, END -> true;
+        case PAUSE, ARCHIVE -> false;
+      };
+    }
   }
 
   /** A job with the step that it needs. */

@@ -32,25 +32,15 @@ public record Job(
    * @param reason given with the last UpdateJobStatus; may be empty
    * @param suspendedMillis 0 if the job has never waited for a confirmation
    * @param endedMillis 0 until it has ended
-   * @param begun null unless a step is being taken, or its node has ended during it
    */
   public record State(
       JobStatus status,
       String reason,
       long suspendedMillis,
       long endedMillis,
-      List<Cause> failures,
-      @Nullable Begun begun) {
-    public static final State NEW = new State(JobStatus.New, "", 0, 0, List.of(), null);
+      List<Cause> failures) {
+    public static final State NEW = new State(JobStatus.New, "", 0, 0, List.of());
   }
-
-  /**
-   * A step that was begun and has not ended.
-   *
-   * @param place names the step and the progress from which it went on
-   * @param times in a row that it was begun there
-   */
-  public record Begun(String place, int times) {}
 
   /** A FailureCode and its FailureReason. */
   public record Cause(String code, String reason) {
@@ -177,18 +167,6 @@ public record Job(
         account, id, operation, description, createdMillis, priority, tags, changed, progress);
   }
 
-  /** The job with another note of its step, or with none. */
-  public Job withBegun(@Nullable Begun begun) {
-    return with(
-        new State(
-            status(),
-            state.reason(),
-            state.suspendedMillis(),
-            state.endedMillis(),
-            state.failures(),
-            begun));
-  }
-
   /** The job in another status. */
   public Job in(JobStatus next, Instant now) {
     return in(next, state.reason(), state.failures(), now);
@@ -201,8 +179,7 @@ public record Job(
             reason,
             next == JobStatus.Suspended ? now.toEpochMilli() : state.suspendedMillis(),
             next.ended() ? now.toEpochMilli() : 0,
-            failures,
-            next.ended() ? null : state.begun()));
+            failures));
   }
 
   /**

@@ -18,6 +18,8 @@ import coffer.store.job.JobStatus;
 import coffer.store.job.Jobs;
 import coffer.store.job.Task;
 import coffer.store.job.TaskResult;
+import coffer.worker.CrashCounts;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -37,6 +39,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -51,6 +54,7 @@ final class JobRunnerTest {
   private final AtomicLong nanos = new AtomicLong();
   private final AtomicLong paced = new AtomicLong();
   private volatile boolean leads = true;
+  @TempDir Path crashes;
 
   /** The key of a task is its number. */
   private static final class FakeRole implements Role {
@@ -125,7 +129,16 @@ final class JobRunnerTest {
 
   private void startRunner() {
     var shared = new JobResources(jobs, _ -> paced.incrementAndGet(), InstantSource.system());
-    runners.add(new JobRunner(shared, (job, _, _) -> role(job), () -> leads, nanos::get));
+    startRunner(shared);
+  }
+
+  private void startRunner(JobResources shared) {
+    var counts = new CrashCounts(crashes, () -> Instant.now().plusNanos(nanos.get()));
+    runners.add(new JobRunner(shared, (job, _, _) -> role(job), () -> leads, counts, nanos::get));
+  }
+
+  private int counted() {
+    return Objects.requireNonNull(crashes.toFile().list()).length;
   }
 
   private FakeRole role(Job job) {
@@ -310,7 +323,7 @@ final class JobRunnerTest {
     var shared =
         new JobResources(
             jobs, _ -> {}, InstantSource.system(), new FairShare(4), new TaskCounts(), 3000);
-    runners.add(new JobRunner(shared, (job, _, _) -> role(job), () -> leads, nanos::get));
+    startRunner(shared);
     until(() -> now(first).status() == JobStatus.Active);
     assertEquals("TooManyTasks", ended(create(1000)).state().failures().getFirst().code());
     assertEnd(create("111111111111", 1, 1000), JobStatus.Complete, 1000, 0);
@@ -371,9 +384,9 @@ final class JobRunnerTest {
     role(job).crashesAt = _ -> true;
     restartingUntil(job, () -> now(job).status().ended() || role(job).crashes.get() > 20);
     assertEquals(JobStatus.Failed, now(job).status());
-    assertEquals(List.of(Attempts.GIVEN_UP), now(job).state().failures());
-    until(() -> role(job).crashes.get() >= Attempts.UNENDED_MAX);
-    assertEquals(Attempts.UNENDED_MAX, role(job).crashes.get());
+    assertEquals(List.of(JobRunner.GIVEN_UP), now(job).state().failures());
+    until(() -> role(job).crashes.get() >= CrashCounts.CRASHES_MAX);
+    assertEquals(CrashCounts.CRASHES_MAX, role(job).crashes.get());
   }
 
   @Test
@@ -396,15 +409,15 @@ final class JobRunnerTest {
     var job = create(1);
     role(job).admittedMax = 0;
     startRunner();
-    for (int round = 0; round < 2 * Attempts.UNENDED_MAX; round++) {
+    for (int round = 0; round < 2 * CrashCounts.CRASHES_MAX; round++) {
       leads = true;
-      until(() -> Attempts.unended(now(job), Schedule.Step.RUN) > 0);
+      until(() -> now(job).status() == JobStatus.Active && counted() > 0);
       leads = false;
       if (restart) {
         runners.removeFirst().close();
         startRunner();
       }
-      until(() -> now(job).state().begun() == null);
+      until(() -> counted() == 0);
     }
     leads = true;
     role(job).admittedMax = 1;

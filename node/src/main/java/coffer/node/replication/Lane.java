@@ -10,6 +10,7 @@ import coffer.store.replication.Omission;
 import coffer.store.replication.Outcome;
 import coffer.store.replication.Progress;
 import coffer.store.replication.Progress.Scan;
+import coffer.worker.CrashCounts.Attempt;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +53,7 @@ final class Lane implements Sender.Listener {
   private final Optional<Link> link;
   private final Sender sender;
   private final BooleanSupplier isCurrent;
+  private final Resumption resumption;
   private final ExecutorService threads =
       Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("replication").factory());
   private final Semaphore wakes = new Semaphore(0);
@@ -67,13 +69,16 @@ final class Lane implements Sender.Listener {
   /**
    * @param link which it closes; empty for a destination in this store
    * @param isCurrent whether the site and the rules are still those that it was given; blocks
+   * @param attempt which it closes
    */
   Lane(
       Replicator.Parts parts,
       String outbox,
       Route route,
       Optional<Link> link,
-      BooleanSupplier isCurrent) {
+      BooleanSupplier isCurrent,
+      Attempt attempt) {
+    resumption = new Resumption(attempt);
     this.isCurrent = isCurrent;
     this.parts = parts;
     this.outbox = outbox;
@@ -85,7 +90,7 @@ final class Lane implements Sender.Listener {
   void start() {
     threads.execute(
         () -> {
-          try {
+          try (resumption) {
             work();
           } catch (RuntimeException failure) {
             fail(failure);
@@ -166,7 +171,7 @@ final class Lane implements Sender.Listener {
         removeDelivered();
         removed = System.nanoTime();
         if (scan.isDone()) {
-          scan = CompletableFuture.runAsync(this::scanIfDue, threads);
+          scan = CompletableFuture.runAsync(this::scanIfDue, threads).thenRun(resumption::scanned);
           watch(scan);
         }
       }
@@ -175,7 +180,9 @@ final class Lane implements Sender.Listener {
   }
 
   private List<Entry> read(OutboxCursor after, int limit) {
-    return Waits.of(parts.outboxes().read(outbox, after, limit));
+    var entries = Waits.of(parts.outboxes().read(outbox, after, limit));
+    resumption.read(entries);
+    return entries;
   }
 
   private void watch(CompletableFuture<Void> work) {
@@ -238,6 +245,7 @@ final class Lane implements Sender.Listener {
         markStranded();
       }
       Waits.of(parts.outboxes().remove(outbox, sequences));
+      resumption.removed(sequences);
       if (sequences.size() < Outboxes.BATCH_MAX) {
         return;
       }
@@ -259,6 +267,12 @@ final class Lane implements Sender.Listener {
     return parts.progress().of(bucket(), outbox);
   }
 
+  private Progress saveScan(UnaryOperator<Progress> change) {
+    var progress = save(change);
+    resumption.scanned();
+    return progress;
+  }
+
   private void scanIfDue() {
     var progress = parts.progress().of(bucket(), outbox);
     var backlog = Waits.of(parts.outboxes().backlog(outbox));
@@ -269,12 +283,12 @@ final class Lane implements Sender.Listener {
     } else if (route.own().isPresent() && resync != null && !resync.finished()) {
       route.receivers().forget();
       scanner(Optional.of(omission -> counts.leftOut(resync.id(), omission)))
-          .run(resync, at -> at.equals(save(stored -> stored.withResync(at)).resync()));
+          .run(resync, at -> at.equals(saveScan(stored -> stored.withResync(at)).resync()));
     } else if (backlog.dropped() > backlog.settled()) {
       var from = Optional.ofNullable(progress.catchUp()).orElse(Scan.begin(backlog.dropped()));
       if (route.own().isPresent()) {
         scanner(Optional.empty())
-            .run(from, at -> !save(stored -> stored.withCatchUp(at)).isResyncing());
+            .run(from, at -> !saveScan(stored -> stored.withCatchUp(at)).isResyncing());
       } else {
         markStranded();
       }
@@ -291,7 +305,7 @@ final class Lane implements Sender.Listener {
     scanner(Optional.empty())
         .run(
             from.orElse(Scan.begin(id)),
-            at -> !save(stored -> stored.withSearch(at)).isResyncing());
+            at -> !saveScan(stored -> stored.withSearch(at)).isResyncing());
   }
 
   private Scanner scanner(Optional<Consumer<Omission>> resync) {
@@ -315,6 +329,7 @@ final class Lane implements Sender.Listener {
   @Override
   public void ended(Outcome outcome) {
     Waits.of(parts.outcomes().apply(bucket(), outcome));
+    resumption.outlived();
   }
 
   @Override
@@ -331,6 +346,7 @@ final class Lane implements Sender.Listener {
 
   @Override
   public void interrupted(String reason) {
+    resumption.outlived();
     parts.outages().accept(outbox, reason);
   }
 }

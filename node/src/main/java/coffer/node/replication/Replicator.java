@@ -20,6 +20,8 @@ import coffer.store.replication.ReplicationConfiguration;
 import coffer.store.replication.ReplicationRule;
 import coffer.store.replication.SourceAccess;
 import coffer.store.replication.StrandedBuckets;
+import coffer.worker.CrashCounts;
+import coffer.worker.CrashCounts.Attempt;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
 import java.time.Duration;
@@ -78,6 +80,7 @@ public final class Replicator implements AutoCloseable {
       LocalReplicas replicas,
       Predicate<String> isOwnNode,
       BiConsumer<String, String> outages,
+      CrashCounts crashes,
       Materializer streams) {}
 
   private record Budget(long bytesPerSecond, SiteBudget shared) {}
@@ -195,17 +198,36 @@ public final class Replicator implements AutoCloseable {
         .isPresent()) {
       parts.outages().accept(outbox, "the bucket's account may no longer use this site");
     } else if (ruleOf(outbox, bucket.orElseThrow()).filter(own -> !own.enabled()).isEmpty()) {
-      var lane = lane(outbox, bucket.orElseThrow(), site);
+      var attempt = begin(outbox, bucket.orElseThrow(), site);
+      Lane lane;
+      try {
+        lane = lane(outbox, bucket.orElseThrow(), site, attempt);
+      } catch (RuntimeException failure) {
+        attempt.close();
+        throw failure;
+      }
       lane.resize(window);
       lanes.put(outbox, lane);
       lane.start();
     }
   }
 
+  private Attempt begin(String outbox, Bucket bucket, Optional<Targets.Versioned<Site>> site) {
+    var work =
+        "%s/%s/%d/%d"
+            .formatted(
+                outbox,
+                bucket.id(),
+                bucket.document(EventDocuments.REPLICATION).hashCode(),
+                site.map(Targets.Versioned::version).orElse(0L));
+    return parts.crashes().begin(work, "a replication rule of bucket " + bucket.name());
+  }
+
   /**
    * @param site empty for a destination in this store
    */
-  private Lane lane(String outbox, Bucket bucket, Optional<Targets.Versioned<Site>> site) {
+  private Lane lane(
+      String outbox, Bucket bucket, Optional<Targets.Versioned<Site>> site, Attempt attempt) {
     var target = Outboxes.targetOf(outbox);
     var budget = budget(target, site.map(found -> found.target().bytesPerSecond()).orElse(0L));
     var link =
@@ -231,7 +253,7 @@ public final class Replicator implements AutoCloseable {
                     .map(Targets.Versioned::version)
                     .equals(site.map(Targets.Versioned::version))
                 && bucketOf(outbox).filter(now -> hasSameRules(now, bucket)).isPresent();
-    return new Lane(parts, outbox, route, link, isCurrent);
+    return new Lane(parts, outbox, route, link, isCurrent, attempt);
   }
 
   private Receiver receiver(Optional<Link> link, LocalBucket source, ReplicationRule rule) {

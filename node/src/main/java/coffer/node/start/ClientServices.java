@@ -204,8 +204,10 @@ final class ClientServices {
     PauseRoutes.addTo(admin, events.pause());
     var trace = NodeTrace.addTo(admin, base, folder.nodeId());
     StorageRoutes.addTo(admin, settings, base, health, quarantine);
+    var crashes = new CrashCounts(folder.path().resolve("crashes"), Clock.systemUTC());
+    stopWith.accept("crash counts", crashes);
     if (!settings.s3() && base.others().isEmpty()) {
-      keys.addTo(base.workers().group());
+      keys.addTo(base.workers().group(), crashes);
       rekey.serve(Optional.empty());
       var gateway = new KeyServiceGateway(keys.dependencies());
       declarations.start(folder.nodeId(), keys.accounts()::ids, gateway::declarer, stopWith);
@@ -258,6 +260,7 @@ final class ClientServices {
             rootKey,
             services,
             events.tasks(),
+            crashes,
             base.workers(),
             stopWith);
     services.iam().findKeyDependentsWith(new KeyDependents(index.index(), kms.forS3()));
@@ -301,7 +304,7 @@ final class ClientServices {
     gateway.serveAdminApi();
     new JobRoutes(jobs, base.time().dates()).addTo(admin);
     if (!readOnly) {
-      NodeJobs.start(base, jobs, gateway, pacing, metrics, stopWith);
+      NodeJobs.start(base, jobs, gateway, pacing, crashes, metrics, stopWith);
       replication.start(
           buckets,
           objects,
@@ -311,11 +314,10 @@ final class ClientServices {
           Materializer.matFromSystem(system),
           metrics,
           events.tasks(),
+          crashes,
           base.workers(),
           stopWith);
     }
-    var crashes = new CrashCounts(folder.path().resolve("crashes"), Clock.systemUTC());
-    stopWith.accept("crash counts", crashes);
     var housekeeping = base.workers().group();
     var collectGarbage =
         startHousekeeping(
@@ -332,12 +334,12 @@ final class ClientServices {
                 new Reencryptor(index.index(), streams), buckets, collectGarbage)));
     var sealing = base.workers().group();
     stopWith.accept("sealing of old checksums", sealing);
-    health.watchChecksumSealing(NodeChecksums.start(index, streams, pacing, sealing));
+    health.watchChecksumSealing(NodeChecksums.start(index, streams, pacing, crashes, sealing));
     var deletions = new PendingDeletions(index);
     housekeeping.every(LOCKED_KEYS_INTERVAL, "dependents of keys to be deleted", deletions::review);
     health.watchKeyDependents(deletions::dependents);
     NodeQuotas.start(index, keys.accounts(), housekeeping);
-    keys.addTo(housekeeping);
+    keys.addTo(housekeeping, crashes);
     var deliveries = new Deliveries(settings, base, buckets, objects, kms.forS3(), stopWith);
     if (readOnly) {
       housekeeping.interrupt();
@@ -509,7 +511,9 @@ final class ClientServices {
     base.index().events().onReload(sweep::request);
     housekeeping.every(Intervals.seconds(2), "sweep", sweep::run);
     housekeeping
-        .once("review of configurations", () -> LegacyConfigurations.buckets(index, accounts.get()))
+        .once(
+            "review of configurations",
+            () -> LegacyConfigurations.buckets(index, accounts.get(), crashes))
         .quietly()
         .wakeIn(Intervals.seconds(2));
 

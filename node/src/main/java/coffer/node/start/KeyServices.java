@@ -54,6 +54,7 @@ import coffer.store.identity.ConfiguredIdentities.Credentials;
 import coffer.store.identity.KeyUses;
 import coffer.store.identity.ReplicatedIdentities;
 import coffer.store.session.RevocationRows;
+import coffer.worker.CrashCounts;
 import coffer.worker.Workers;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -388,7 +389,7 @@ final class KeyServices {
   }
 
   /** Adds the periodic tasks of these services. */
-  void addTo(Workers housekeeping) {
+  void addTo(Workers housekeeping, CrashCounts crashes) {
     var index = base.index().index();
     var deadlines = kms.deadlines();
     var importExpiry = kms.importExpiry();
@@ -437,7 +438,8 @@ final class KeyServices {
         .once(
             "review of key policies",
             () ->
-                kms.invalidPolicies()
+                crashes
+                    .run("key policies", "the review", kms::invalidPolicies)
                     .forEach(
                         (key, wrong) ->
                             LegacyConfigurations.report("the policy of key " + key, wrong)))

@@ -4,6 +4,7 @@ import coffer.http.s3.operation.bucketconfig.ConfigurationReview;
 import coffer.node.index.ObjectIndex;
 import coffer.node.object.lifecycle.AccountBuckets;
 import coffer.store.bucket.Bucket;
+import coffer.worker.CrashCounts;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,9 +33,12 @@ final class LegacyConfigurations {
   }
 
   /** Checks all buckets of the accounts. Blocks. */
-  static void buckets(ObjectIndex index, Set<String> accounts) {
-    new AccountBuckets(index, () -> accounts)
-        .forEach(outline -> ConfigurationReview.concerns(outline), LegacyConfigurations::bucket);
+  static void buckets(ObjectIndex index, Set<String> accounts, CrashCounts crashes) {
+    try (var attempt = crashes.begin("configurations", "the review")) {
+      new AccountBuckets(index, () -> accounts)
+          .forEach(outline -> ConfigurationReview.concerns(outline), LegacyConfigurations::bucket);
+      attempt.progressed();
+    }
   }
 
   private static void bucket(Bucket bucket) {

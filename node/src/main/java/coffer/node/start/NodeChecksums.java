@@ -10,6 +10,7 @@ import coffer.node.object.sealing.ChecksumConversion;
 import coffer.node.peer.level.FeatureLevel;
 import coffer.node.runtime.pace.Pacing;
 import coffer.node.runtime.pace.Work;
+import coffer.worker.CrashCounts;
 import coffer.worker.Workers;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -20,14 +21,27 @@ import org.jspecify.annotations.NullMarked;
 record NodeChecksums(IndexNode index) implements ChecksumConversion.Host {
   /** Returns whether the conversion is under way. */
   static BooleanSupplier start(
-      IndexNode index, StoredStreams streams, Pacing pacing, Workers workers) {
+      IndexNode index, StoredStreams streams, Pacing pacing, CrashCounts crashes, Workers workers) {
     var sealing =
         new ChecksumSealing(index.index(), streams, new KeyStates(index.keyRing())::isGone);
     var conversion =
         new ChecksumConversion(new NodeChecksums(index), sealing, pacing.throttle(Work.JOB));
     index.events().onOpenChecksums(conversion::notice);
-    workers.add("sealing of old checksums", conversion::review).wake();
+    workers
+        .add(
+            "sealing of old checksums",
+            () ->
+                conversion.isPending()
+                    ? crashes.run(place(index), "the sealing", conversion::review)
+                    : conversion.review())
+        .wake();
     return () -> index.level().reached(FeatureLevel.SECRECY) && conversion.isPending();
+  }
+
+  /** Each position that a pass saves begins a new count of crashes. */
+  private static String place(IndexNode index) {
+    return "sealing"
+        + OpenChecksums.of(index).stream().map(rows -> rows.progress().revision()).toList();
   }
 
   @Override

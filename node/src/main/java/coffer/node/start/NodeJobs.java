@@ -8,6 +8,7 @@ import coffer.node.peer.placement.Scope;
 import coffer.node.runtime.pace.Pacing;
 import coffer.node.runtime.pace.Work;
 import coffer.store.job.Jobs;
+import coffer.worker.CrashCounts;
 import java.time.Duration;
 import java.util.function.BiConsumer;
 import org.apache.pekko.stream.Materializer;
@@ -26,6 +27,7 @@ final class NodeJobs {
       Jobs jobs,
       Gateway gateway,
       Pacing pacing,
+      CrashCounts crashes,
       Metrics metrics,
       BiConsumer<String, AutoCloseable> stopWith) {
     var index = base.index();
@@ -38,6 +40,7 @@ final class NodeJobs {
             () ->
                 index.index().leads(new Scope.Region().id())
                     && index.level().reached(FeatureLevel.JOBS),
+            crashes,
             base.time().dates());
     runner.register(metrics);
     stopWith.accept("jobs", runner);

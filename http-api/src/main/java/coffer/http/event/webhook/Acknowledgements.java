@@ -15,9 +15,11 @@ final class Acknowledgements {
   private static final long LINGER_NANOS = Duration.ofMillis(500).toNanos();
   private static final int WAITING_MAX = 4 * Outboxes.BATCH_MAX;
 
+  private record Delivered(long sequence, Runnable whenRemoved) {}
+
   private final Outboxes outboxes;
   private final String outbox;
-  private final List<Long> waiting = new ArrayList<>();
+  private final List<Delivered> waiting = new ArrayList<>();
   private CompletableFuture<Void> removal = CompletableFuture.completedFuture(null);
   private int inRemoval;
   private long since;
@@ -27,11 +29,11 @@ final class Acknowledgements {
     this.outbox = outbox;
   }
 
-  void add(long sequence, long now) {
+  void add(long sequence, Runnable whenRemoved, long now) {
     if (waiting.isEmpty()) {
       since = now;
     }
-    waiting.add(sequence);
+    waiting.add(new Delivered(sequence, whenRemoved));
   }
 
   boolean isEmpty() {
@@ -54,12 +56,14 @@ final class Acknowledgements {
     }
     boolean failed = removal.isCompletedExceptionally();
     if (!failed) {
-      waiting.subList(0, inRemoval).clear();
+      var removed = waiting.subList(0, inRemoval);
+      removed.forEach(one -> one.whenRemoved.run());
+      removed.clear();
     }
     inRemoval = 0;
     boolean filled = !failed && (atOnce || waiting.size() >= Outboxes.BATCH_MAX);
     if (!waiting.isEmpty() && (filled || now - since >= LINGER_NANOS)) {
-      var batch = List.copyOf(waiting.subList(0, Math.min(waiting.size(), Outboxes.BATCH_MAX)));
+      var batch = waiting.stream().limit(Outboxes.BATCH_MAX).map(Delivered::sequence).toList();
       since = now;
       removal = outboxes.remove(outbox, batch).toCompletableFuture();
       inRemoval = batch.size();

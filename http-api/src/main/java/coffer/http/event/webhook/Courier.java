@@ -4,6 +4,8 @@ import coffer.kms.stage.Reason;
 import coffer.store.event.Outboxes;
 import coffer.store.event.Targets;
 import coffer.store.event.Webhook;
+import coffer.worker.CrashCounts;
+import coffer.worker.CrashCounts.Attempt;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
 import java.time.Duration;
@@ -33,6 +35,7 @@ final class Courier {
   private final BooleanSupplier paused;
   private final WebhookClient client;
   private final DeliveryCounts counts;
+  private final CrashCounts crashes;
   private final Worker worker;
   private final Semaphore work = new Semaphore(0);
   private final AtomicBoolean added = new AtomicBoolean();
@@ -47,6 +50,7 @@ final class Courier {
       BooleanSupplier paused,
       WebhookClient client,
       DeliveryCounts counts,
+      CrashCounts crashes,
       Workers workers) {
     this.id = id;
     this.webhooks = webhooks;
@@ -54,6 +58,7 @@ final class Courier {
     this.paused = paused;
     this.client = client;
     this.counts = counts;
+    this.crashes = crashes;
     worker =
         workers.add("delivery to " + id, this::run).retrying(LOOK).quietly().atStop(this::resign);
     worker.wake();
@@ -86,6 +91,7 @@ final class Courier {
   private Duration run() throws InterruptedException {
     var webhook = webhooks.find(id);
     if (webhook.isEmpty()) {
+      leading.ifPresent(Delivery::close);
       leading = Optional.empty();
       client.close();
       return Worker.DONE;
@@ -94,10 +100,20 @@ final class Courier {
       return LOOK;
     }
     var delivery =
-        leading.orElseGet(() -> new Delivery(outboxes, id, client::post, counts, work::release));
+        leading.orElseGet(
+            () -> new Delivery(outboxes, id, client::post, counts, this::begin, work::release));
     leading = Optional.of(delivery);
     deliverForAWhile(delivery, webhook.get().target());
+    if (delivery.isOutdated()) {
+      resign();
+    }
     return Duration.ZERO;
+  }
+
+  private Attempt begin(String account) {
+    long version = webhooks.find(id).map(Targets.Versioned::version).orElse(0L);
+    return crashes.begin(
+        id + "/" + version + "/" + account, "the delivery of the events of account " + account);
   }
 
   private void resign() {
@@ -107,8 +123,9 @@ final class Courier {
     }
     leading = Optional.empty();
     long end = System.nanoTime() + FINISH.toNanos();
-    try (client) {
-      while (!delivery.get().finish(System.nanoTime()) && end - System.nanoTime() > 0) {
+    try (client;
+        var last = delivery.get()) {
+      while (!last.finish(System.nanoTime()) && end - System.nanoTime() > 0) {
         await(TICK);
       }
     } catch (InterruptedException interrupted) {

@@ -1,14 +1,24 @@
 package coffer.http.event.webhook;
 
 import coffer.http.event.webhook.Window.Line;
+import coffer.kms.stage.Reason;
 import coffer.store.event.Entry;
 import coffer.store.event.Outboxes;
 import coffer.store.event.Webhook;
+import coffer.worker.CrashCounts;
+import coffer.worker.CrashCounts.Attempt;
+import coffer.worker.DeferredException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,24 +26,33 @@ import org.jspecify.annotations.Nullable;
  * Breaker} each: an endpoint that is down is only probed, and events that it keeps refusing do not
  * slow new ones. Times are monotonic nanoseconds. For one thread, which it blocks while it reads.
  */
-final class Delivery {
-  private record Answer(Line line, Breaker breaker, @Nullable Throwable failure) {}
+final class Delivery implements AutoCloseable {
+  private record Answer(Line line, Breaker breaker, Attempt attempt, @Nullable Throwable failure) {}
 
   private final Outboxes outboxes;
   private final String outbox;
   private final BiFunction<Webhook, Entry, CompletionStage<Void>> post;
   private final DeliveryCounts counts;
+  private final Function<String, Attempt> begin;
   private final Runnable wake;
   private final Window window = new Window();
   private final Breaker firsts = new Breaker();
   private final Breaker repeats = new Breaker();
   private final Acknowledgements delivered;
   private final Queue<Answer> answers = new ConcurrentLinkedQueue<>();
+
+  /** By account, so that the events of one that keep ending the node do not suspend the others. */
+  private final Map<String, Attempt> attempts = new HashMap<>();
+
+  /** The accounts whose events are passed over: they stay in the outbox, and fill no window. */
+  private final Set<String> deferred = new HashSet<>();
+
   private boolean unread = true;
   private long pausedAt;
   private long pauseNanos;
 
   /**
+   * @param begin begins the attempt at the events of an account, as {@link CrashCounts#begin} does
    * @param wake asks for another {@link #advance}, from any thread
    */
   Delivery(
@@ -41,11 +60,13 @@ final class Delivery {
       String outbox,
       BiFunction<Webhook, Entry, CompletionStage<Void>> post,
       DeliveryCounts counts,
+      Function<String, Attempt> begin,
       Runnable wake) {
     this.outboxes = outboxes;
     this.outbox = outbox;
     this.post = post;
     this.counts = counts;
+    this.begin = begin;
     this.wake = wake;
     this.delivered = new Acknowledgements(outboxes, outbox);
   }
@@ -83,6 +104,16 @@ final class Delivery {
     return requests() == 0 && delivered.isEmpty();
   }
 
+  /** Whether events that it has passed over may be sent by now, which takes a new delivery. */
+  boolean isOutdated() {
+    return List.copyOf(deferred).stream().anyMatch(account -> attempt(account).isPresent());
+  }
+
+  @Override
+  public void close() {
+    attempts.values().forEach(Attempt::close);
+  }
+
   private void takeAnswers(long now) {
     for (var answer = answers.poll(); answer != null; answer = answers.poll()) {
       answer.breaker.ended();
@@ -90,7 +121,7 @@ final class Delivery {
         firsts.reset();
         repeats.reset();
         counts.delivered();
-        acknowledge(answer.line, now);
+        acknowledge(answer.line, answer.attempt::progressed, now);
       } else {
         var failure = PostException.of(answer.failure);
         if (answer.breaker == repeats || !failure.isAboutEvent()) {
@@ -100,6 +131,7 @@ final class Delivery {
           pausedAt = now;
           pauseNanos = failure.pause().toNanos();
         }
+        answer.attempt.outlived();
         counts.failed(failure.reason());
         window.failed(answer.line, now);
       }
@@ -111,8 +143,8 @@ final class Delivery {
     return pauseNanos == 0 ? 0 : Math.max(0, pauseNanos - (now - pausedAt));
   }
 
-  private void acknowledge(Line line, long now) {
-    delivered.add(line.sequence(), now);
+  private void acknowledge(Line line, Runnable whenRemoved, long now) {
+    delivered.add(line.sequence(), whenRemoved, now);
     window.done(line);
   }
 
@@ -122,7 +154,13 @@ final class Delivery {
       return false;
     }
     var entries = outboxes.read(outbox, window.cursor(), wanted).toCompletableFuture().join();
-    entries.forEach(entry -> window.add(entry, now));
+    for (var entry : entries) {
+      if (deferred.contains(entry.event().bucket().account())) {
+        window.cursor().pass(entry.sequence());
+      } else {
+        window.add(entry, now);
+      }
+    }
     unread = entries.size() == wanted;
     return !entries.isEmpty();
   }
@@ -153,15 +191,35 @@ final class Delivery {
       window.done(line);
     } else if (!webhook.admits(entry.get().event().bucket().account())) {
       counts.withheld(entry.get().event().bucket().account());
-      acknowledge(line, now);
+      acknowledge(line, () -> {}, now);
     } else {
-      breaker.begun();
-      post.apply(webhook, entry.get())
-          .whenComplete(
-              (done, failure) -> {
-                answers.add(new Answer(line, breaker, failure));
-                wake.run();
-              });
+      post(webhook, line, entry.get(), breaker, now);
+    }
+  }
+
+  private void post(Webhook webhook, Line line, Entry entry, Breaker breaker, long now) {
+    var account = entry.event().bucket().account();
+    var attempt = deferred.contains(account) ? Optional.<Attempt>empty() : attempt(account);
+    if (attempt.isEmpty()) {
+      window.done(line);
+      return;
+    }
+    breaker.begun();
+    post.apply(webhook, entry)
+        .whenComplete(
+            (done, failure) -> {
+              answers.add(new Answer(line, breaker, attempt.get(), failure));
+              wake.run();
+            });
+  }
+
+  private Optional<Attempt> attempt(String account) {
+    try {
+      return Optional.of(attempts.computeIfAbsent(account, begin));
+    } catch (DeferredException refusal) {
+      deferred.add(account);
+      counts.deferred(Reason.of(refusal));
+      return Optional.empty();
     }
   }
 

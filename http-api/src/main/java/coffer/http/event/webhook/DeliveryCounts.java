@@ -29,6 +29,10 @@ final class DeliveryCounts {
     reasons.accept(reason);
   }
 
+  void deferred(String reason) {
+    reasons.accept(reason);
+  }
+
   void withheld(String account) {
     withheld.incrementAndGet();
     reasons.accept("an event was discarded, since account " + account + " may not use the webhook");

@@ -11,6 +11,7 @@ import coffer.store.event.TargetFailures;
 import coffer.store.event.TargetSecrets;
 import coffer.store.event.Targets;
 import coffer.store.event.Webhook;
+import coffer.worker.CrashCounts;
 import coffer.worker.Workers;
 import java.time.InstantSource;
 import java.util.Map;
@@ -32,6 +33,7 @@ public final class Webhooks implements AutoCloseable {
   private final InstantSource clock;
   private final Map<String, Courier> couriers = new ConcurrentHashMap<>();
   private final Outboxes.Registration registration;
+  private final CrashCounts crashes;
   private final Workers workers;
   private volatile boolean closed;
 
@@ -45,7 +47,9 @@ public final class Webhooks implements AutoCloseable {
       TargetSecrets secrets,
       TargetFailures failures,
       InstantSource clock,
+      CrashCounts crashes,
       Workers workers) {
+    this.crashes = crashes;
     this.workers = workers;
     this.targets = targets;
     this.outboxes = outboxes;
@@ -75,7 +79,7 @@ public final class Webhooks implements AutoCloseable {
   private Courier start(String id) {
     var counts = new DeliveryCounts(reason -> failures.failed(id, reason));
     return new Courier(
-        id, targets, outboxes, paused, new WebhookClient(secrets, clock), counts, workers);
+        id, targets, outboxes, paused, new WebhookClient(secrets, clock), counts, crashes, workers);
   }
 
   /** Posts a test event from this node, past the outbox; see {@link PostException}. */

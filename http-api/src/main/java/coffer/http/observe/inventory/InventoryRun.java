@@ -173,10 +173,10 @@ public final class InventoryRun {
     if (!ours.test(order.source()) || Thread.currentThread().isInterrupted()) {
       return Optional.empty();
     }
-    try {
-      var work = order.name() + InventoryConfiguration.document(List.of(order.configuration()));
-      var begun = crashes.step(work, "an inventory of bucket " + order.source().name(), step);
-      crashes.progressed(work);
+    var work = order.name() + InventoryConfiguration.document(List.of(order.configuration()));
+    try (var attempt = crashes.begin(work, "an inventory of bucket " + order.source().name())) {
+      var begun = step.get();
+      attempt.progressed();
       failing.remove(order.name());
       return begun;
     } catch (RuntimeException failed) {

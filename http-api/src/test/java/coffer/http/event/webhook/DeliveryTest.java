@@ -3,12 +3,17 @@ package coffer.http.event.webhook;
 import static coffer.http.event.webhook.MemoryOutbox.ACCOUNT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.store.event.Bound;
 import coffer.store.event.Entry;
 import coffer.store.event.Webhook;
+import coffer.worker.CrashCounts;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,13 +26,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A delivery against an endpoint in memory, by a simulated clock. */
 final class DeliveryTest {
   private static final int NO_ANSWER_YET = 0;
+  private static final String OTHER = "222222222222";
   private static final Webhook WEBHOOK =
       new Webhook(
           "hook",
@@ -38,7 +46,7 @@ final class DeliveryTest {
           null,
           16,
           10,
-          List.of(ACCOUNT),
+          List.of(ACCOUNT, OTHER),
           Bound.USUAL);
 
   private record Request(Entry entry, CompletableFuture<Void> answer) {}
@@ -48,14 +56,29 @@ final class DeliveryTest {
   private final DeliveryCounts counts = new DeliveryCounts(reasons::add);
   private final List<Entry> taken = new ArrayList<>();
   private final List<Request> open = new ArrayList<>();
-  private Delivery delivery = newLeader();
+  @TempDir Path crashes;
+  private CrashCounts counted;
+  private Delivery delivery;
   private ToIntFunction<Entry> endpoint = entry -> 200;
   private String retryAfter = "";
   private boolean woken;
   private long now = -Duration.ofSeconds(3).toNanos();
 
-  private Delivery newLeader() {
-    return new Delivery(outbox, WEBHOOK.id(), this::post, counts, () -> woken = true);
+  /** Leaves the attempts of the last delivery open, as a crash does. */
+  @BeforeEach
+  void start() {
+    counted = new CrashCounts(crashes, () -> Instant.now().plusNanos(now));
+    delivery = newDelivery();
+  }
+
+  private Delivery newDelivery() {
+    return new Delivery(
+        outbox,
+        WEBHOOK.id(),
+        this::post,
+        counts,
+        account -> counted.begin(account, account),
+        () -> woken = true);
   }
 
   private CompletionStage<Void> post(Webhook webhook, Entry entry) {
@@ -92,6 +115,10 @@ final class DeliveryTest {
         woken = false;
         delivery.advance(WEBHOOK, now);
       } while (woken);
+      if (delivery.isOutdated() && delivery.finish(now)) {
+        delivery.close();
+        delivery = newDelivery();
+      }
       now += Duration.ofMillis(25).toNanos();
     }
   }
@@ -114,7 +141,8 @@ final class DeliveryTest {
       outbox.refusesRemovals = random.nextInt(3) == 0;
       if (random.nextInt(200) == 0) {
         open.clear();
-        delivery = newLeader();
+        delivery.close();
+        delivery = newDelivery();
       }
     }
     outbox.refusesRemovals = false;
@@ -136,6 +164,45 @@ final class DeliveryTest {
     taken.forEach(entry -> last.put(entry.event().key(), entry.sequence()));
     assertEquals(first, last, "a repeated event was the last of its key");
     assertTrue(outbox.entries.isEmpty() && delivery.isIdle());
+  }
+
+  @Test
+  void eventsThatEndTheNodeWaitAndThoseOfOtherAccountsGoOn() throws IOException {
+    writeKeys("before", 5);
+    write("fatal");
+    writeKeys("after", Window.EVENTS_MAX);
+    outbox.add(WEBHOOK.id(), MemoryOutbox.event(OTHER, "other"));
+    endpoint = entry -> entry.event().key().equals("fatal") ? Integer.parseInt("crash") : 200;
+    for (int crash = 0; crash < CrashCounts.CRASHES_MAX; crash++) {
+      assertThrows(NumberFormatException.class, () -> runFor(120_000));
+      open.clear();
+      start();
+    }
+    runFor(120_000);
+    assertTrue(keysTaken().contains("other"));
+    assertEquals(6 + Window.EVENTS_MAX, outbox.entries.size());
+    assertTrue(reasons.getLast().startsWith(ACCOUNT + " is suspended"), reasons.getLast());
+
+    endpoint = entry -> 200;
+    for (var count : crashes.toFile().listFiles()) {
+      Files.delete(count.toPath());
+    }
+    runFor(35_000);
+    assertTrue(keysTaken().contains("fatal") && outbox.entries.isEmpty());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"200, 1000", "503, 125000"})
+  void crashesSuspendNeitherAHealthyDeliveryNorOneThatWaitsForItsEndpoint(int status, long millis) {
+    endpoint = entry -> status;
+    for (int crash = 0; crash < 2 * CrashCounts.CRASHES_MAX; crash++) {
+      write("key" + crash);
+      runFor(millis);
+      start();
+    }
+    endpoint = entry -> 200;
+    runFor(0);
+    assertEquals(2 * CrashCounts.CRASHES_MAX, Set.copyOf(keysTaken()).size());
   }
 
   @Test

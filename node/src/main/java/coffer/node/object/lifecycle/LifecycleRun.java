@@ -6,6 +6,7 @@ import coffer.node.config.NodeSettings;
 import coffer.node.peer.placement.BucketHome;
 import coffer.store.bucket.Bucket;
 import coffer.worker.CrashCounts;
+import coffer.worker.DeferredException;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
 import java.time.Duration;
@@ -194,16 +195,17 @@ final class LifecycleRun {
     if (work == null || work.waiting || now.isEmpty() || Thread.currentThread().isInterrupted()) {
       return;
     }
-    try {
-      var rules = work.position.rules();
-      if (crashes.step(
-          rules, "the lifecycle of bucket " + name, () -> step(name, work, now.get()))) {
-        crashes.progressed(rules);
+    try (var attempt = crashes.begin(work.position.rules(), "the lifecycle of bucket " + name)) {
+      if (step(name, work, now.get())) {
+        attempt.progressed();
       }
     } catch (RuntimeException failed) {
       Worker.recordFailure(failed);
       work.pass = Optional.empty();
-      work.waiting = Deletions.isOutage(failed);
+      work.waiting =
+          failed instanceof DeferredException deferred
+              ? !deferred.isSuspended()
+              : Deletions.isOutage(failed);
       if (!work.waiting) {
         // From the start next time: a page that cannot be read must not block those before it.
         LOG.warn("lifecycle of bucket {}: {}", name, Reason.of(failed));

@@ -23,6 +23,7 @@ import coffer.store.replication.ProgressRows;
 import coffer.store.replication.Replications;
 import coffer.store.replication.RuleLag;
 import coffer.store.replication.StrandedBuckets;
+import coffer.worker.CrashCounts;
 import coffer.worker.Workers;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -85,6 +86,7 @@ public final class NodeReplication {
       Materializer streams,
       Metrics metrics,
       EventTasks periodic,
+      CrashCounts crashes,
       Workers workers,
       BiConsumer<String, AutoCloseable> stopWith) {
     var parts =
@@ -103,6 +105,7 @@ public final class NodeReplication {
             gateway.localReplicas(),
             this::isOwnNode,
             replications.failures()::failed,
+            crashes,
             streams);
     stopWith.accept("replication", new Replicator(parts, periodic.paused(), workers));
     var tasks = workers.group();

@@ -17,6 +17,7 @@ import coffer.store.event.TargetFailures;
 import coffer.store.event.TargetSecrets;
 import coffer.store.event.Targets;
 import coffer.store.event.Webhook;
+import coffer.worker.CrashCounts;
 import coffer.worker.Workers;
 import java.util.function.BiConsumer;
 
@@ -36,6 +37,7 @@ public final class NodeTargets {
       RootKey rootKey,
       KeyServiceGateway.Dependencies services,
       EventTasks periodic,
+      CrashCounts crashes,
       Workers workers,
       BiConsumer<String, AutoCloseable> stopWith) {
     var ring = index.keyRing();
@@ -43,7 +45,14 @@ public final class NodeTargets {
     var stored = new Targets<>(ring, Webhook.class);
     var webhooks =
         new Webhooks(
-            stored, outboxes, periodic.paused(), secrets, failures, services.clock(), workers);
+            stored,
+            outboxes,
+            periodic.paused(),
+            secrets,
+            failures,
+            services.clock(),
+            crashes,
+            workers);
     stopWith.accept("webhooks", webhooks);
     webhooks.register(services.metrics());
     var tasks = workers.group();
