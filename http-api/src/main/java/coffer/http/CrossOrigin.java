@@ -4,10 +4,11 @@ import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.http.s3.configuration.CorsConfiguration;
 import coffer.http.s3.configuration.CorsConfiguration.Rule;
+import coffer.http.s3.configuration.RuleParsing;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
-import coffer.policy.ParsedDocuments;
 import coffer.store.bucket.Bucket;
+import coffer.store.bucket.BucketDocument;
 import coffer.store.bucket.Buckets;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -28,8 +29,8 @@ final class CrossOrigin {
   private static final String METHOD = "access-control-request-method";
   private static final String HEADERS = "access-control-request-headers";
 
-  private static final ParsedDocuments<CorsConfiguration> CONFIGURATIONS =
-      new ParsedDocuments<>(CorsConfiguration::parse);
+  private static final BucketDocument<CorsConfiguration> STORED =
+      new BucketDocument<>(Bucket::cors, CorsConfiguration::parse);
 
   private final Buckets buckets;
 
@@ -107,7 +108,11 @@ final class CrossOrigin {
         .bucket()
         .map(buckets::find)
         .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()))
-        .thenApply(found -> found.flatMap(Bucket::cors).map(CONFIGURATIONS::of));
+        .thenCompose(
+            found ->
+                found
+                    .map(bucket -> RuleParsing.OF_NODE.of(STORED, bucket))
+                    .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())));
   }
 
   private static Map<String, String> headers(Rule rule, String origin) {

@@ -8,6 +8,7 @@ import coffer.http.fakes.FakeKeys;
 import coffer.http.fakes.InMemoryBuckets;
 import coffer.http.fakes.Samples;
 import coffer.http.fakes.Signer;
+import coffer.http.s3.configuration.RuleParsing;
 import coffer.http.s3.operation.object.FakeObjects;
 import coffer.http.s3.operation.object.FakeUploads;
 import coffer.http.wire.Entity;
@@ -15,7 +16,10 @@ import coffer.http.wire.S3Response;
 import coffer.kms.key.KmsException;
 import coffer.metrics.Metrics;
 import coffer.store.acl.ObjectOwnership;
+import coffer.store.bucket.Bucket;
+import coffer.store.bucket.BucketDocument;
 import coffer.store.bucket.RegionAliases;
+import coffer.store.event.EventDocuments;
 import coffer.store.text.XmlElement;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -23,9 +27,11 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -258,6 +264,65 @@ final class GatewayObjectsTest {
     assertEquals("AccessDenied", code(version4("PUT", part, NONE, "x")));
     gateway = gateway(false);
     assertEquals("200", code(version4("PUT", part, NONE, "x")));
+  }
+
+  @Test
+  void requestsThatNeedLongDocumentsAreRefusedWithoutRoomBeforeTheyWrite()
+      throws GeneralSecurityException {
+    version4("PUT", "/open/a", NONE, "x");
+    var upload = "/open/k?uploadId=" + uploadId(NONE);
+    var blanks = Optional.of("<a/>" + " ".repeat(40_000));
+    var open = buckets.find("open").toCompletableFuture().join().orElseThrow();
+    var crowded = open.withLifecycle(blanks).withCors(blanks);
+    for (var name : List.of("website", "inventory", EventDocuments.REPLICATION)) {
+      crowded = crowded.withDocument(name, blanks);
+    }
+    buckets.put(crowded);
+
+    var release = new CompletableFuture<String>();
+    var backlog =
+        RuleParsing.OF_NODE.of(
+            new BucketDocument<>(Bucket::cors, _ -> release.join()), asLargeAsTheHeap(crowded));
+    try {
+      for (var request :
+          List.of(
+              "GET /open/a",
+              "HEAD /open/a",
+              "PUT /open/f",
+              "POST /open/f?uploads",
+              "GET " + upload,
+              "POST " + upload,
+              "GET /open?inventory",
+              "GET /open?id=a&inventory",
+              "DELETE /open?id=a&inventory")) {
+        var words = request.split(" ", 2);
+        assertEquals(503, version4(words[0], words[1], NONE, "").status(), request);
+      }
+      assertEquals(
+          "SlowDown", code(version4("PUT", "/open/f", Map.of("x-amz-copy-source", "open/a"), "")));
+      assertEquals("SlowDown", code(form("AES256")));
+      assertEquals("SlowDown", code(send("OPTIONS", "/open/a", Map.of("origin", "http://a"), "")));
+      assertEquals(
+          503,
+          send("GET", "/a", Map.of("host", "open.s3-website.us-east-1.example.org"), "").status());
+
+      buckets.put(open);
+      assertEquals("NoSuchKey", code(version4("GET", "/open/f", NONE, "")));
+      assertEquals("200", code(version4("GET", upload, NONE, "")));
+    } finally {
+      release.complete("");
+      backlog.toCompletableFuture().join();
+    }
+  }
+
+  /** Its documents are all the same string. */
+  private static Bucket asLargeAsTheHeap(Bucket bucket) {
+    var text = Optional.of(" ".repeat(16 << 20));
+    var large = bucket;
+    while (large.bytes() < Runtime.getRuntime().maxMemory()) {
+      large = large.withDocument("filler" + large.bytes(), text);
+    }
+    return large;
   }
 
   private Gateway gateway(boolean asOnAws) {

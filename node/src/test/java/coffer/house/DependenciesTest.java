@@ -8,14 +8,22 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.house.FloorPlan.Use;
+import coffer.http.s3.configuration.InventoryConfiguration;
+import coffer.http.s3.configuration.RuleParsing;
 import coffer.kms.stage.StageFailure;
+import coffer.policy.ParsedDocuments;
 import coffer.store.Failure;
+import coffer.store.bucket.BucketDocument;
+import coffer.store.lock.ObjectLockConfiguration;
 import com.tngtech.archunit.ArchConfiguration;
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
@@ -23,6 +31,8 @@ import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -119,6 +129,49 @@ final class DependenciesTest {
         .should()
         .dependOnClassesThat(belongToAnyOf(Failure.class, StageFailure.class))
         .check(CLASSES);
+  }
+
+  /** Those that are left out run on threads of their own, or define a kind of document. */
+  @Test
+  void requestsGetLongDocumentsOnlyFromRuleParsing() {
+    var parses =
+        DescribedPredicate.<JavaAccess<?>>describe(
+            "parses a stored document", DependenciesTest::parsesStoredDocument);
+    var inRequests =
+        noClasses()
+            .that(
+                resideInAPackage("coffer.http..")
+                    .and(
+                        not(
+                            resideInAnyPackage(
+                                "coffer.http.batch..",
+                                "coffer.http.declared..",
+                                "coffer.http.observe.inventory..")))
+                    .and(not(belongToAnyOf(RuleParsing.class, InventoryConfiguration.class))));
+    inRequests.should().accessTargetWhere(parses).check(CLASSES);
+    assertTrue(noClasses().should().accessTargetWhere(parses).evaluate(CLASSES).hasViolation());
+    noClasses()
+        .that()
+        .resideInAnyPackage("coffer.http..", "coffer.store..")
+        .and(not(belongToAnyOf(BucketDocument.class, ObjectLockConfiguration.class)))
+        .and()
+        .doNotHaveSimpleName("TrustedRole")
+        .should()
+        .callConstructor(ParsedDocuments.class, Function.class)
+        .because("only policies and other short documents may be parsed on any thread")
+        .check(CLASSES);
+  }
+
+  /** Whether the target is {@link BucketDocument#parse}, or a method that calls it. */
+  private static boolean parsesStoredDocument(JavaAccess<?> access) {
+    Predicate<JavaAccess<?>> direct =
+        call ->
+            call.getTargetOwner().isEquivalentTo(BucketDocument.class)
+                && call.getName().equals("parse");
+    return direct.test(access)
+        || (!access.getTargetOwner().isEquivalentTo(RuleParsing.class)
+            && access.getTarget().resolveMember().orElse(null) instanceof JavaCodeUnit method
+            && method.getAccessesFromSelf().stream().anyMatch(direct));
   }
 
   @Test

@@ -1,7 +1,7 @@
 package coffer.store.event;
 
-import coffer.policy.ParsedDocuments;
 import coffer.store.bucket.Bucket;
+import coffer.store.bucket.BucketDocument;
 import coffer.store.text.XmlElement;
 import coffer.store.text.XmlWriter;
 import java.nio.charset.StandardCharsets;
@@ -10,8 +10,9 @@ import java.util.List;
 /** The rules by which a bucket sends events. See the AWS page "Amazon S3 Event Notifications". */
 public record NotificationConfiguration(List<NotificationRule> rules) {
   private static final String ROOT = "NotificationConfiguration";
-  private static final ParsedDocuments<NotificationConfiguration> STORED =
-      new ParsedDocuments<>(
+  private static final BucketDocument<NotificationConfiguration> STORED =
+      new BucketDocument<>(
+          bucket -> bucket.document(EventDocuments.NOTIFICATION),
           xml -> of(XmlElement.parse(xml.getBytes(StandardCharsets.UTF_8), ROOT)));
 
   public NotificationConfiguration {
@@ -20,10 +21,7 @@ public record NotificationConfiguration(List<NotificationRule> rules) {
 
   /** The stored configuration; without one it has no rules. */
   public static NotificationConfiguration of(Bucket bucket) {
-    return bucket
-        .document(EventDocuments.NOTIFICATION)
-        .map(STORED::of)
-        .orElseGet(() -> new NotificationConfiguration(List.of()));
+    return STORED.parse(bucket).orElseGet(() -> new NotificationConfiguration(List.of()));
   }
 
   /** Reads the rules of a document, and judges nothing. A rule without an id has an empty one. */

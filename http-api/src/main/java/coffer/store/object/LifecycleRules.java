@@ -1,8 +1,8 @@
 package coffer.store.object;
 
-import coffer.policy.ParsedDocuments;
 import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
+import coffer.store.bucket.BucketDocument;
 import coffer.store.bucket.LifecycleConfiguration;
 import coffer.store.bucket.LifecycleConfiguration.Rule;
 import coffer.store.bucket.RulesByPrefix;
@@ -17,22 +17,17 @@ import java.util.Optional;
  * @param refusal why the stored configuration cannot be read, and so has no rules
  */
 public record LifecycleRules(RulesByPrefix<Rule> enabled, Optional<StoreException> refusal) {
-  private static final ParsedDocuments<LifecycleRules> STORED =
-      new ParsedDocuments<>(LifecycleRules::parse);
+  public static final BucketDocument<LifecycleRules> STORED =
+      new BucketDocument<>(Bucket::lifecycle, LifecycleRules::parse);
   private static final LifecycleRules NONE = of(List.of(), Optional.empty());
 
   public static LifecycleRules of(Bucket bucket) {
-    return bucket.lifecycle().map(STORED::of).orElse(NONE);
+    return STORED.parse(bucket).orElse(NONE);
   }
 
   private static LifecycleRules of(List<Rule> rules, Optional<StoreException> refusal) {
     return new LifecycleRules(
         new RulesByPrefix<>(rules.stream().filter(Rule::enabled).toList(), Rule::prefix), refusal);
-  }
-
-  /** Whether {@link #of(Bucket)} would now answer without parsing. */
-  public static boolean areParsed(Bucket bucket) {
-    return bucket.lifecycle().map(STORED::has).orElse(true);
   }
 
   private static LifecycleRules parse(String xml) {

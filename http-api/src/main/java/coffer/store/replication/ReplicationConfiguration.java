@@ -1,7 +1,7 @@
 package coffer.store.replication;
 
-import coffer.policy.ParsedDocuments;
 import coffer.store.bucket.Bucket;
+import coffer.store.bucket.BucketDocument;
 import coffer.store.bucket.RulesByPrefix;
 import coffer.store.encryption.SseAlgorithm;
 import coffer.store.event.EventDocuments;
@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
  * file elements".
  */
 public final class ReplicationConfiguration {
-  private static final ParsedDocuments<ReplicationConfiguration> STORED =
-      new ParsedDocuments<>(ReplicationConfiguration::parse);
+  public static final BucketDocument<ReplicationConfiguration> STORED =
+      new BucketDocument<>(
+          bucket -> bucket.document(EventDocuments.REPLICATION), ReplicationConfiguration::parse);
 
   private final RulesByPrefix<ReplicationRule> rules;
   private final Map<String, ReplicationRule> byId = new HashMap<>();
@@ -41,7 +42,7 @@ public final class ReplicationConfiguration {
 
   /** The stored configuration of a bucket, parsed once for all callers. */
   public static Optional<ReplicationConfiguration> of(Bucket bucket) {
-    return bucket.document(EventDocuments.REPLICATION).map(STORED::of);
+    return STORED.parse(bucket);
   }
 
   /** Reads a document that {@link ReplicationRequest#checked} has returned. */

@@ -81,9 +81,8 @@ public record Replications(
   }
 
   /** Notes that a bucket is about to get these rules. One that is renamed keeps its counts. */
-  public CompletionStage<Void> changing(Bucket bucket, List<ReplicationRule> rules) {
-    var before =
-        ReplicationConfiguration.of(bucket).map(ReplicationConfiguration::rules).orElse(List.of());
+  public CompletionStage<Void> changing(
+      Bucket bucket, List<ReplicationRule> before, List<ReplicationRule> rules) {
     var ids = rules.stream().map(ReplicationRule::id).collect(Collectors.toSet());
     var replaced = new HashMap<Destination, Progress>();
     for (var old : before) {

@@ -6,6 +6,7 @@ import coffer.http.s3.header.XmlDates;
 import coffer.store.bucket.Bucket;
 import coffer.store.identity.CanonicalId;
 import coffer.store.lock.ObjectLock;
+import coffer.store.object.LifecycleRules;
 import coffer.store.object.ObjectInfo;
 import coffer.store.replication.ReplicationState;
 
@@ -64,7 +65,9 @@ enum InventoryField {
       case ChecksumAlgorithm -> object.checksum().map(sum -> sum.algorithm().name()).orElse("");
       case ObjectOwner -> CanonicalId.of(bucket.account());
       case LifecycleExpirationDate ->
-          LifecycleHeaders.expirationDate(bucket, object).map(XmlDates::millis).orElse("");
+          LifecycleHeaders.expirationDate(LifecycleRules.of(bucket), object)
+              .map(XmlDates::millis)
+              .orElse("");
     };
   }
 }

@@ -2,6 +2,7 @@ package coffer.http.s3.configuration;
 
 import coffer.http.wire.XmlBodies;
 import coffer.store.bucket.Bucket;
+import coffer.store.bucket.BucketDocument;
 import coffer.store.text.XmlElement;
 import coffer.store.text.XmlWriter;
 import java.nio.charset.StandardCharsets;
@@ -67,6 +68,9 @@ public record InventoryConfiguration(
     record Kms(String keyId) implements Encryption {}
   }
 
+  public static final BucketDocument<List<InventoryConfiguration>> STORED =
+      new BucketDocument<>(bucket -> bucket.document(NAME), InventoryConfiguration::parse);
+
   public InventoryConfiguration {
     fields = List.copyOf(fields);
   }
@@ -78,14 +82,13 @@ public record InventoryConfiguration(
 
   /** Returns all configurations of a bucket in the order of their IDs. */
   public static List<InventoryConfiguration> of(Bucket bucket) {
-    return bucket
-        .document(NAME)
-        .map(
-            xml ->
-                XmlElement.parse(xml.getBytes(StandardCharsets.UTF_8), ROOT).children(ONE).stream()
-                    .map(InventoryConfiguration::of)
-                    .toList())
-        .orElse(List.of());
+    return STORED.parse(bucket).orElse(List.of());
+  }
+
+  private static List<InventoryConfiguration> parse(String xml) {
+    return XmlElement.parse(xml.getBytes(StandardCharsets.UTF_8), ROOT).children(ONE).stream()
+        .map(InventoryConfiguration::of)
+        .toList();
   }
 
   /** Returns the document of all configurations; empty for none. */

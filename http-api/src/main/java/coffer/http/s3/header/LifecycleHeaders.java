@@ -1,5 +1,6 @@
 package coffer.http.s3.header;
 
+import coffer.http.s3.configuration.RuleParsing;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.LifecycleConfiguration.Rule;
@@ -12,6 +13,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,17 +31,35 @@ public final class LifecycleHeaders {
 
   private static final long DAY_MS = Duration.ofDays(1).toMillis();
 
-  private LifecycleHeaders() {}
+  private final BucketKind kind;
+
+  /** Only those of the key, since an upload keeps them for as long as it takes. */
+  private final List<Rule> rules;
+
+  private LifecycleHeaders(BucketKind kind, List<Rule> rules) {
+    this.kind = kind;
+    this.rules = rules;
+  }
+
+  /** The headers for a key. Can fail with SlowDown, so a write gets them before it begins. */
+  public static CompletionStage<LifecycleHeaders> of(Bucket bucket, String key) {
+    if (bucket.kind() == BucketKind.DIRECTORY || bucket.lifecycle().isEmpty()) {
+      return CompletableFuture.completedFuture(new LifecycleHeaders(bucket.kind(), List.of()));
+    }
+    return RuleParsing.OF_NODE
+        .of(LifecycleRules.STORED, bucket)
+        .thenApply(all -> new LifecycleHeaders(bucket.kind(), all.orElseThrow().enabled().of(key)));
+  }
 
   /**
    * Adds the expiration of an object's latest version. For directory buckets the value is {@code
    * NotImplemented}, as on AWS.
    */
-  public static void addExpiration(Map<String, String> headers, Bucket bucket, ObjectInfo info) {
-    if (bucket.kind() == BucketKind.DIRECTORY) {
+  public void addExpiration(Map<String, String> headers, ObjectInfo info) {
+    if (kind == BucketKind.DIRECTORY) {
       headers.put(EXPIRATION, "NotImplemented");
-    } else if (bucket.lifecycle().isPresent()) {
-      var expiration = expiration(LifecycleRules.of(bucket).matching(info), info);
+    } else if (!rules.isEmpty()) {
+      var expiration = expiration(LifecycleRules.matching(rules, info), info);
       if (expiration != null) {
         headers.put(EXPIRATION, expiration);
       }
@@ -46,8 +67,8 @@ public final class LifecycleHeaders {
   }
 
   /** When the first rule expires the latest version of an object, in a bucket of either kind. */
-  public static Optional<Instant> expirationDate(Bucket bucket, ObjectInfo info) {
-    return LifecycleRules.of(bucket).matching(info).stream()
+  public static Optional<Instant> expirationDate(LifecycleRules rules, ObjectInfo info) {
+    return rules.matching(info).stream()
         .flatMap(rule -> Stream.ofNullable(expiry(rule, info)))
         .min(Instant::compareTo);
   }
@@ -76,13 +97,7 @@ public final class LifecycleHeaders {
   }
 
   /** The headers for an upload in progress; none for directory buckets, as on AWS. */
-  public static Map<String, String> ofUpload(Bucket bucket, Upload upload) {
-    return bucket.kind() == BucketKind.DIRECTORY || bucket.lifecycle().isEmpty()
-        ? Map.of()
-        : ofUpload(LifecycleRules.of(bucket).enabled().of(upload.key()), upload);
-  }
-
-  private static Map<String, String> ofUpload(List<Rule> rules, Upload upload) {
+  public Map<String, String> ofUpload(Upload upload) {
     Rule first = null;
     for (var rule : rules) {
       if (rule.abortDays().isPresent()

@@ -15,10 +15,11 @@ public final class WriteHeaders {
   private WriteHeaders() {}
 
   /** The headers for a new object. */
-  public static Map<String, String> of(Bucket bucket, ObjectInfo info, Headers request) {
+  public static Map<String, String> of(
+      Bucket bucket, LifecycleHeaders lifecycle, ObjectInfo info, Headers request) {
     var headers = ofEncryption(bucket, info.key(), info.encryption(), request);
     headers.putAll(VersionIds.ofWrite(info));
-    LifecycleHeaders.addExpiration(headers, bucket, info);
+    lifecycle.addExpiration(headers, info);
     return headers;
   }
 

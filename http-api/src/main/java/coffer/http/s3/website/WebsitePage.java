@@ -8,14 +8,15 @@ import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
 import coffer.http.s3.configuration.LoggingConfiguration;
 import coffer.http.s3.configuration.Redirect;
+import coffer.http.s3.configuration.RuleParsing;
 import coffer.http.s3.configuration.WebsiteConfiguration;
 import coffer.http.s3.operation.S3Operation;
 import coffer.http.wire.Headers;
 import coffer.http.wire.RawTarget;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
-import coffer.policy.ParsedDocuments;
 import coffer.store.bucket.Bucket;
+import coffer.store.bucket.BucketDocument;
 import coffer.store.text.PercentCoding;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,8 +40,9 @@ public final class WebsitePage {
           "if-range",
           "if-unmodified-since",
           "range");
-  private static final ParsedDocuments<WebsiteConfiguration> CONFIGURATIONS =
-      new ParsedDocuments<>(WebsiteConfiguration::parse);
+  private static final BucketDocument<WebsiteConfiguration> STORED =
+      new BucketDocument<>(
+          bucket -> bucket.document(WebsiteConfiguration.NAME), WebsiteConfiguration::parse);
   private static final List<String> OF_BROWSER = List.of("host", "origin", "referer", "user-agent");
 
   private final S3Request request;
@@ -72,23 +74,25 @@ public final class WebsitePage {
                           bucket.name(),
                           bucket.account(),
                           bucket.document(LoggingConfiguration.NAME)));
-          return open(configuration(found), key);
+          return configuration(found).thenCompose(site -> open(site, key));
         });
   }
 
-  private WebsiteConfiguration configuration(Optional<Bucket> found) {
+  private CompletionStage<WebsiteConfiguration> configuration(Optional<Bucket> found) {
     var name = Map.of("BucketName", request.bucket().orElseThrow());
-    return found
-        .orElseThrow(
-            () -> new S3Exception(S3Error.NoSuchBucket, S3Error.NoSuchBucket.message(), name))
-        .document(WebsiteConfiguration.NAME)
-        .map(CONFIGURATIONS::of)
-        .orElseThrow(
-            () ->
-                new S3Exception(
-                    S3Error.NoSuchWebsiteConfiguration,
-                    S3Error.NoSuchWebsiteConfiguration.message(),
-                    name));
+    var bucket =
+        found.orElseThrow(
+            () -> new S3Exception(S3Error.NoSuchBucket, S3Error.NoSuchBucket.message(), name));
+    return RuleParsing.OF_NODE
+        .of(STORED, bucket)
+        .thenApply(
+            site ->
+                site.orElseThrow(
+                    () ->
+                        new S3Exception(
+                            S3Error.NoSuchWebsiteConfiguration,
+                            S3Error.NoSuchWebsiteConfiguration.message(),
+                            name)));
   }
 
   private CompletionStage<S3Response> open(WebsiteConfiguration site, String key) {

@@ -42,6 +42,10 @@ class LifecycleHeadersTest {
         Optional.of("<LifecycleConfiguration>" + rules + "</LifecycleConfiguration>"));
   }
 
+  private static LifecycleHeaders of(Bucket bucket, String key) {
+    return LifecycleHeaders.of(bucket, key).toCompletableFuture().join();
+  }
+
   /** The object was created at 06:00 on 21 November; S3 rounds up to the next midnight. */
   @ParameterizedTest
   @CsvSource({
@@ -54,7 +58,7 @@ class LifecycleHeadersTest {
   void reportEarliestExpiration(String key, long size, String tags, String day, String rule) {
     var headers = new HashMap<String, String>();
     var info = object(key, size, tags.isEmpty() ? Map.of() : Map.of("x-amz-tagging", tags));
-    LifecycleHeaders.addExpiration(headers, BUCKET, info);
+    of(BUCKET, key).addExpiration(headers, info);
     assertEquals(
         "expiry-date=\"" + day + " 00:00:00 GMT\", rule-id=\"" + rule + '"',
         headers.get("x-amz-expiration"));
@@ -63,12 +67,12 @@ class LifecycleHeadersTest {
   @Test
   void omitHeaderWithoutMatchingRule() {
     var headers = new HashMap<String, String>();
-    LifecycleHeaders.addExpiration(headers, GENERAL, object("a", 1, Map.of()));
+    of(GENERAL, "a").addExpiration(headers, object("a", 1, Map.of()));
     var disabled =
         rule("off", "<Filter></Filter>", "<Days>1</Days>").replace("Enabled", "Disabled");
-    LifecycleHeaders.addExpiration(headers, with(disabled), object("a", 1, Map.of()));
+    of(with(disabled), "a").addExpiration(headers, object("a", 1, Map.of()));
     assertEquals(Map.of(), headers);
-    LifecycleHeaders.addExpiration(headers, DIRECTORY, object("a", 1, Map.of()));
+    of(DIRECTORY, "a").addExpiration(headers, object("a", 1, Map.of()));
     assertEquals(Map.of("x-amz-expiration", "NotImplemented"), headers);
   }
 
@@ -91,7 +95,7 @@ class LifecycleHeadersTest {
             + "</AbortIncompleteMultipartUpload></Rule>";
     assertEquals(
         Map.of("x-amz-abort-date", "Sun, 29 Nov 2026 00:00:00 GMT", "x-amz-abort-rule-id", "ends"),
-        LifecycleHeaders.ofUpload(with(abort), upload));
-    assertEquals(Map.of(), LifecycleHeaders.ofUpload(BUCKET, upload));
+        of(with(abort), upload.key()).ofUpload(upload));
+    assertEquals(Map.of(), of(BUCKET, upload.key()).ofUpload(upload));
   }
 }

@@ -5,6 +5,7 @@ import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.http.s3.access.Access;
 import coffer.http.s3.configuration.InventoryConfiguration;
+import coffer.http.s3.configuration.RuleParsing;
 import coffer.http.s3.operation.RequestBodies;
 import coffer.http.s3.operation.S3Operation;
 import coffer.http.wire.S3Response;
@@ -18,7 +19,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
 
@@ -70,14 +70,18 @@ public final class InventoryOperation implements S3Operation {
         action,
         (call, bucket) -> {
           var id = id(call);
-          var found =
-              InventoryConfiguration.of(bucket).stream()
-                  .filter(one -> one.id().equals(id))
-                  .findFirst()
-                  .orElseThrow(() -> new S3Exception(S3Error.NoSuchConfiguration));
-          var xml = XmlWriter.document("InventoryConfiguration");
-          found.xml().children().forEach(xml::element);
-          return CompletableFuture.completedFuture(S3Response.xml(200, xml.bytes()));
+          return stored(bucket)
+              .thenApply(
+                  all -> {
+                    var found =
+                        all.stream()
+                            .filter(one -> one.id().equals(id))
+                            .findFirst()
+                            .orElseThrow(() -> new S3Exception(S3Error.NoSuchConfiguration));
+                    var xml = XmlWriter.document("InventoryConfiguration");
+                    found.xml().children().forEach(xml::element);
+                    return S3Response.xml(200, xml.bytes());
+                  });
         });
   }
 
@@ -87,20 +91,24 @@ public final class InventoryOperation implements S3Operation {
         action,
         (call, bucket) -> {
           var token = call.request().query().first("continuation-token");
-          var rest =
-              InventoryConfiguration.of(bucket).stream()
-                  .filter(one -> one.id().compareTo(token.orElse("")) > 0)
-                  .toList();
-          var page = rest.subList(0, Math.min(PAGE, rest.size()));
-          boolean more = page.size() < rest.size();
-          var xml = XmlWriter.document("ListInventoryConfigurationsResult");
-          page.forEach(one -> xml.element(one.xml()));
-          xml.text("IsTruncated", Boolean.toString(more));
-          xml.text("ContinuationToken", token);
-          xml.text(
-              "NextContinuationToken",
-              more ? Optional.of(page.getLast().id()) : Optional.<String>empty());
-          return CompletableFuture.completedFuture(S3Response.xml(200, xml.bytes()));
+          return stored(bucket)
+              .thenApply(
+                  all -> {
+                    var rest =
+                        all.stream()
+                            .filter(one -> one.id().compareTo(token.orElse("")) > 0)
+                            .toList();
+                    var page = rest.subList(0, Math.min(PAGE, rest.size()));
+                    boolean more = page.size() < rest.size();
+                    var xml = XmlWriter.document("ListInventoryConfigurationsResult");
+                    page.forEach(one -> xml.element(one.xml()));
+                    xml.text("IsTruncated", Boolean.toString(more));
+                    xml.text("ContinuationToken", token);
+                    xml.text(
+                        "NextContinuationToken",
+                        more ? Optional.of(page.getLast().id()) : Optional.<String>empty());
+                    return S3Response.xml(200, xml.bytes());
+                  });
         });
   }
 
@@ -111,15 +119,7 @@ public final class InventoryOperation implements S3Operation {
         (call, bucket) -> {
           var id = id(call);
           return new BucketUpdate(buckets)
-              .apply(
-                  bucket,
-                  now -> {
-                    var all = new ArrayList<>(InventoryConfiguration.of(now));
-                    if (!all.removeIf(one -> one.id().equals(id))) {
-                      throw new S3Exception(S3Error.NoSuchConfiguration);
-                    }
-                    return CompletableFuture.completedFuture(with(now, all));
-                  })
+              .apply(bucket, now -> stored(now).thenApply(all -> with(now, without(all, id))))
               .thenApply(stored -> S3Response.empty(204));
         });
   }
@@ -142,8 +142,9 @@ public final class InventoryOperation implements S3Operation {
                                       .apply(
                                           bucket,
                                           now ->
-                                              CompletableFuture.completedFuture(
-                                                  with(now, merged(now, asked)))));
+                                              stored(now)
+                                                  .thenApply(
+                                                      all -> with(now, merged(all, asked)))));
                     })
                 .thenApply(stored -> S3Response.empty(200)));
   }
@@ -152,8 +153,24 @@ public final class InventoryOperation implements S3Operation {
     return bucket.withDocument(InventoryConfiguration.NAME, InventoryConfiguration.document(all));
   }
 
-  private static List<InventoryConfiguration> merged(Bucket now, InventoryConfiguration asked) {
-    var all = new ArrayList<>(InventoryConfiguration.of(now));
+  private static CompletionStage<List<InventoryConfiguration>> stored(Bucket bucket) {
+    return RuleParsing.OF_NODE
+        .of(InventoryConfiguration.STORED, bucket)
+        .thenApply(all -> all.orElse(List.of()));
+  }
+
+  private static List<InventoryConfiguration> without(
+      List<InventoryConfiguration> stored, String id) {
+    var all = new ArrayList<>(stored);
+    if (!all.removeIf(one -> one.id().equals(id))) {
+      throw new S3Exception(S3Error.NoSuchConfiguration);
+    }
+    return all;
+  }
+
+  private static List<InventoryConfiguration> merged(
+      List<InventoryConfiguration> stored, InventoryConfiguration asked) {
+    var all = new ArrayList<>(stored);
     all.removeIf(one -> one.id().equals(asked.id()));
     if (all.size() >= CONFIGURATIONS_MAX) {
       throw new S3Exception(

@@ -4,6 +4,7 @@ import coffer.http.auth.S3Call;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.http.s3.access.S3Roles;
+import coffer.http.s3.configuration.RuleParsing;
 import coffer.http.wire.S3Response;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.Buckets;
@@ -65,12 +66,16 @@ public final class ReplicationKind implements ConfigurationKind {
     }
     return Change.async(
         now ->
-            prepare(now, rules)
+            RuleParsing.OF_NODE
+                .of(ReplicationConfiguration.STORED, now)
+                .thenApply(stored -> stored.map(ReplicationConfiguration::rules).orElse(List.of()))
+                .thenCompose(before -> prepare(now, before, rules))
                 .thenApply(_ -> now.withDocument(EventDocuments.REPLICATION, Optional.of(xml))),
         S3Response.empty(200));
   }
 
-  private CompletionStage<Void> prepare(Bucket bucket, List<ReplicationRule> rules) {
+  private CompletionStage<Void> prepare(
+      Bucket bucket, List<ReplicationRule> before, List<ReplicationRule> rules) {
     CompletionStage<Void> checked =
         rules.stream().anyMatch(rule -> rule.local().isPresent())
             ? replications.roleSupport().get()
@@ -89,7 +94,7 @@ public final class ReplicationKind implements ConfigurationKind {
                           .thenAccept(found -> requireLocal(bucket, rule, found))
                       : claim(bucket, rule.destination()));
     }
-    return checked.thenCompose(_ -> replications.changing(bucket, rules));
+    return checked.thenCompose(_ -> replications.changing(bucket, before, rules));
   }
 
   private static void requireLocal(Bucket source, ReplicationRule rule, Optional<Bucket> found) {

@@ -40,7 +40,12 @@ public final class NotificationKind implements ConfigurationKind {
 
   @Override
   public S3Response get(Bucket bucket) {
-    return S3Response.xml(200, NotificationConfiguration.of(bucket).xml());
+    return S3Response.xml(
+        200,
+        bucket
+            .document(EventDocuments.NOTIFICATION)
+            .map(xml -> xml.getBytes(StandardCharsets.UTF_8))
+            .orElseGet(() -> new NotificationConfiguration(List.of()).xml()));
   }
 
   @Override

@@ -11,6 +11,7 @@ import coffer.http.s3.header.ChecksumHeaders;
 import coffer.http.s3.header.EntityTags;
 import coffer.http.s3.header.EtagRules;
 import coffer.http.s3.header.HttpDates;
+import coffer.http.s3.header.LifecycleHeaders;
 import coffer.http.s3.header.NumberParameters;
 import coffer.http.s3.header.ObjectHeaders;
 import coffer.http.s3.header.ObjectKeys;
@@ -104,10 +105,14 @@ public final class CopyObject implements S3Operation {
   public CompletionStage<S3Response> handle(S3Call call, EarlyHeaders early) {
     return access
         .authorize(call, "s3:PutObject", Need.WRITE)
-        .thenCompose(bucket -> copy(call, bucket, early));
+        .thenCompose(
+            bucket ->
+                LifecycleHeaders.of(bucket, ObjectKeys.of(call.request()))
+                    .thenCompose(lifecycle -> copy(call, bucket, lifecycle, early)));
   }
 
-  private CompletionStage<S3Response> copy(S3Call call, Bucket bucket, EarlyHeaders early) {
+  private CompletionStage<S3Response> copy(
+      S3Call call, Bucket bucket, LifecycleHeaders lifecycle, EarlyHeaders early) {
     var headers = call.request().headers();
     var key = ObjectKeys.of(call.request());
     UnsupportedObjectHeaders.check(bucket, headers);
@@ -154,7 +159,7 @@ public final class CopyObject implements S3Operation {
                   .thenApply(
                       info ->
                           response(info)
-                              .withAll(WriteHeaders.of(bucket, info, headers))
+                              .withAll(WriteHeaders.of(bucket, lifecycle, info, headers))
                               .withAll(VersionIds.ofRead(bucket, info))
                               .withAll(from.header()));
             });

@@ -130,16 +130,21 @@ public final class ObjectRead {
 
   CompletionStage<Map<String, String>> headers(
       S3Call call, Bucket bucket, ObjectInfo info, SelectedBytes slice) {
-    return RuleParsing.OF_NODE.using(bucket, () -> allHeaders(call, bucket, info, slice));
+    return LifecycleHeaders.of(bucket, info.key())
+        .thenApply(lifecycle -> allHeaders(call, bucket, lifecycle, info, slice));
   }
 
   private Map<String, String> allHeaders(
-      S3Call call, Bucket bucket, ObjectInfo info, SelectedBytes slice) {
+      S3Call call,
+      Bucket bucket,
+      LifecycleHeaders lifecycle,
+      ObjectInfo info,
+      SelectedBytes slice) {
     var request = call.request().headers();
     var query = call.request().query();
     var headers = new LinkedHashMap<>(ResponseHeaders.of(bucket, info, request));
     if (!query.has(VersionIds.PARAMETER)) {
-      LifecycleHeaders.addExpiration(headers, bucket, info);
+      lifecycle.addExpiration(headers, info);
     }
     headers.putAll(ResponseHeaders.overrides(query));
     slice.contentRange(info.size()).ifPresent(range -> headers.put("Content-Range", range));

@@ -9,6 +9,7 @@ import coffer.http.s3.encryption.EncryptionDecider;
 import coffer.http.s3.header.ChecksumHeaders;
 import coffer.http.s3.header.EntityTags;
 import coffer.http.s3.header.EtagRules;
+import coffer.http.s3.header.LifecycleHeaders;
 import coffer.http.s3.header.NumberParameters;
 import coffer.http.s3.header.ObjectHeaders;
 import coffer.http.s3.header.ObjectKeys;
@@ -87,10 +88,14 @@ public final class PutObject implements S3Operation {
   public CompletionStage<S3Response> handle(S3Call call) {
     return access
         .authorize(call, "s3:PutObject", Need.WRITE)
-        .thenCompose(bucket -> store(call, bucket));
+        .thenCompose(
+            bucket ->
+                LifecycleHeaders.of(bucket, ObjectKeys.of(call.request()))
+                    .thenCompose(lifecycle -> store(call, bucket, lifecycle)));
   }
 
-  private CompletionStage<S3Response> store(S3Call call, Bucket bucket) {
+  private CompletionStage<S3Response> store(
+      S3Call call, Bucket bucket, LifecycleHeaders lifecycle) {
     var headers = call.request().headers();
     var plan = Parameters.of(bucket, ObjectKeys.of(call.request()), headers);
     if (plan.offset().isPresent()) {
@@ -112,7 +117,7 @@ public final class PutObject implements S3Operation {
         .thenApply(
             info ->
                 response(info, plan.offset().isPresent())
-                    .withAll(WriteHeaders.of(bucket, info, headers)));
+                    .withAll(WriteHeaders.of(bucket, lifecycle, info, headers)));
   }
 
   private CompletionStage<ObjectInfo> store(

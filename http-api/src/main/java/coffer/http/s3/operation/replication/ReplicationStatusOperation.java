@@ -4,6 +4,7 @@ import coffer.http.auth.S3Call;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.http.s3.access.Access;
+import coffer.http.s3.configuration.RuleParsing;
 import coffer.http.s3.operation.S3Operation;
 import coffer.http.wire.S3Response;
 import coffer.store.bucket.Bucket;
@@ -31,13 +32,17 @@ public record ReplicationStatusOperation(
     implements S3Operation {
   @Override
   public CompletionStage<S3Response> handle(S3Call call) {
+    var named = call.request().query().first("rule");
     return access
         .authorizeControl(call, action)
-        .thenCompose(bucket -> answer(bucket, call.request().query().first("rule")));
+        .thenCompose(
+            bucket ->
+                RuleParsing.OF_NODE
+                    .of(ReplicationConfiguration.STORED, bucket)
+                    .thenCompose(stored -> answer(bucket, rules(stored, named))));
   }
 
-  private CompletionStage<S3Response> answer(Bucket bucket, Optional<String> named) {
-    var rules = rules(bucket, named);
+  private CompletionStage<S3Response> answer(Bucket bucket, List<ReplicationRule> rules) {
     CompletionStage<Void> begun = CompletableFuture.completedStage(null);
     if (resyncs) {
       for (var rule : rules) {
@@ -54,9 +59,10 @@ public record ReplicationStatusOperation(
             });
   }
 
-  private List<ReplicationRule> rules(Bucket bucket, Optional<String> named) {
+  private List<ReplicationRule> rules(
+      Optional<ReplicationConfiguration> stored, Optional<String> named) {
     var rules =
-        ReplicationConfiguration.of(bucket)
+        stored
             .orElseThrow(() -> new S3Exception(S3Error.ReplicationConfigurationNotFoundError))
             .rules()
             .stream()

@@ -77,10 +77,14 @@ public final class CompleteMultipartUpload implements S3Operation {
   public CompletionStage<S3Response> handle(S3Call call, EarlyHeaders early) {
     return access
         .authorize(call, "s3:PutObject", Need.WRITE)
-        .thenCompose(bucket -> complete(call, bucket));
+        .thenCompose(
+            bucket ->
+                LifecycleHeaders.of(bucket, ObjectKeys.of(call.request()))
+                    .thenCompose(lifecycle -> complete(call, bucket, lifecycle)));
   }
 
-  private CompletionStage<S3Response> complete(S3Call call, Bucket bucket) {
+  private CompletionStage<S3Response> complete(
+      S3Call call, Bucket bucket, LifecycleHeaders lifecycle) {
     var request = call.request();
     var headers = request.headers();
     var key = ObjectKeys.of(request);
@@ -108,6 +112,7 @@ public final class CompleteMultipartUpload implements S3Operation {
                                   access, call, bucket, key, upload.headers());
                           return commit(
                               call,
+                              lifecycle,
                               found.isPresent(),
                               new Complete(
                                   bucket,
@@ -126,7 +131,8 @@ public final class CompleteMultipartUpload implements S3Operation {
    *
    * @param open whether the upload is in progress; otherwise the request may repeat its completion
    */
-  private CompletionStage<S3Response> commit(S3Call call, boolean open, Complete asked) {
+  private CompletionStage<S3Response> commit(
+      S3Call call, LifecycleHeaders lifecycle, boolean open, Complete asked) {
     var bucket = asked.bucket();
     var changing = call.changing(uploads, bucket);
     boolean withChecksums =
@@ -143,7 +149,8 @@ public final class CompleteMultipartUpload implements S3Operation {
                 .authorizeParts(bucket, asked.upload(), call.caller())
                 .thenCompose(_ -> changing.complete(asked, call.requester()))
             : changing.complete(asked, call.requester());
-    return completed.thenCompose(info -> answer(call, bucket, info, withChecksums && !open));
+    return completed.thenCompose(
+        info -> answer(call, bucket, lifecycle, info, withChecksums && !open));
   }
 
   /**
@@ -151,7 +158,7 @@ public final class CompleteMultipartUpload implements S3Operation {
    *     before the object's key was known
    */
   private CompletionStage<S3Response> answer(
-      S3Call call, Bucket bucket, ObjectInfo info, boolean guessed) {
+      S3Call call, Bucket bucket, LifecycleHeaders lifecycle, ObjectInfo info, boolean guessed) {
     boolean lacksKey = CustomerKeyRules.lacksKey(info.encryption(), call.requester().customerKey());
     return access
         .authorizeChecksums(call, bucket, info.key(), info.encryption())
@@ -164,15 +171,16 @@ public final class CompleteMultipartUpload implements S3Operation {
               // The object is stored, so a refusal of KMS costs only the checksum.
               return response(call.request(), bucket, info, !lacksKey && refusal == null)
                   .withAll(VersionIds.ofWrite(info))
-                  .withAll(expiration(bucket, info));
+                  .withAll(expiration(bucket, lifecycle, info));
             });
   }
 
   /** Returns the expiration header, which this operation omits for directory buckets. */
-  private static Map<String, String> expiration(Bucket bucket, ObjectInfo info) {
+  private static Map<String, String> expiration(
+      Bucket bucket, LifecycleHeaders lifecycle, ObjectInfo info) {
     var headers = new LinkedHashMap<String, String>();
     if (bucket.kind() == BucketKind.GENERAL_PURPOSE) {
-      LifecycleHeaders.addExpiration(headers, bucket, info);
+      lifecycle.addExpiration(headers, info);
     }
     return headers;
   }

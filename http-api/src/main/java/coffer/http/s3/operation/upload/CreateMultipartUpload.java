@@ -53,10 +53,14 @@ public final class CreateMultipartUpload implements S3Operation {
   public CompletionStage<S3Response> handle(S3Call call) {
     return access
         .authorize(call, "s3:PutObject", Need.WRITE)
-        .thenCompose(bucket -> create(call, bucket));
+        .thenCompose(
+            bucket ->
+                LifecycleHeaders.of(bucket, ObjectKeys.of(call.request()))
+                    .thenCompose(lifecycle -> create(call, bucket, lifecycle)));
   }
 
-  private CompletionStage<S3Response> create(S3Call call, Bucket bucket) {
+  private CompletionStage<S3Response> create(
+      S3Call call, Bucket bucket, LifecycleHeaders lifecycle) {
     var headers = call.request().headers();
     var key = ObjectKeys.of(call.request());
     UnsupportedObjectHeaders.check(bucket, headers);
@@ -95,7 +99,7 @@ public final class CreateMultipartUpload implements S3Operation {
                     .withAll(
                         WriteHeaders.ofEncryption(
                             bucket, upload.key(), upload.encryption(), headers))
-                    .withAll(LifecycleHeaders.ofUpload(bucket, upload))
+                    .withAll(lifecycle.ofUpload(upload))
                     .withAll(checksumHeaders(upload)));
   }
 

@@ -38,10 +38,13 @@ public final class ListParts implements S3Operation {
   public CompletionStage<S3Response> handle(S3Call call) {
     return access
         .authorize(call, "s3:ListMultipartUploadParts", Need.READ)
-        .thenCompose(bucket -> list(call, bucket));
+        .thenCompose(
+            bucket ->
+                LifecycleHeaders.of(bucket, ObjectKeys.of(call.request()))
+                    .thenCompose(lifecycle -> list(call, bucket, lifecycle)));
   }
 
-  private CompletionStage<S3Response> list(S3Call call, Bucket bucket) {
+  private CompletionStage<S3Response> list(S3Call call, Bucket bucket, LifecycleHeaders lifecycle) {
     var query = call.request().query();
     var id = UploadRequest.uploadId(query);
     var maxParts = NumberParameters.pageSize("max-parts", query.first("max-parts"));
@@ -61,7 +64,7 @@ public final class ListParts implements S3Operation {
                   .thenApply(
                       parts ->
                           S3Response.xml(200, xml(bucket, upload, parts, marker, maxParts))
-                              .withAll(LifecycleHeaders.ofUpload(bucket, upload)));
+                              .withAll(lifecycle.ofUpload(upload)));
             });
   }
 
