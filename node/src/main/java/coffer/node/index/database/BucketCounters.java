@@ -101,7 +101,8 @@ public final class BucketCounters {
     return owners;
   }
 
-  Optional<BucketOutlines> outlines() {
+  /** Empty until they are loaded. */
+  public Optional<BucketOutlines> outlines() {
     return outlines;
   }
 

@@ -1,6 +1,7 @@
 package coffer.node.index.database;
 
 import coffer.cache.Caches;
+import coffer.node.index.row.BucketStamp;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
@@ -8,24 +9,33 @@ import coffer.store.event.Target;
 import com.github.benmanes.caffeine.cache.Cache;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * A cache of the rows of buckets, which every request reads, and of targets, which every event
- * reads. They seldom change, and any write to one empties it.
+ * reads. They seldom change, and any write to one empties it. The stamps of buckets are kept apart,
+ * so that they stay when their long rows do not fit.
  */
 final class ConfigurationRows {
-  private static final int HEAP_DIVISOR = 64;
+  private static final int HEAP_DIVISOR = 128;
+  private static final long STAMP_BYTES = 128;
   private static final long CHANGING = Long.MAX_VALUE;
   private static final byte[] TARGETS = RowKeys.keyRing(Target.ROWS);
 
   /**
    * @param sequence sequence number of the snapshot that the row was read from
    */
-  private record Kept(long sequence, Optional<byte[]> row) {}
+  private record Kept<T>(long sequence, T value) {}
 
-  private final Cache<ByteBuffer, Kept> kept =
-      Caches.<ByteBuffer, Kept>ofHeap(
-              HEAP_DIVISOR, (key, found) -> key.capacity() + (long) found.row.orElseThrow().length)
+  private final Cache<ByteBuffer, Kept<byte[]>> kept =
+      Caches.<ByteBuffer, Kept<byte[]>>ofHeap(
+              HEAP_DIVISOR, (key, row) -> key.capacity() + (long) row.value.length)
+          .build();
+
+  private final Cache<String, Kept<BucketStamp>> stamps =
+      Caches.<String, Kept<BucketStamp>>ofHeap(
+              HEAP_DIVISOR, (name, _) -> STAMP_BYTES + name.length())
           .build();
 
   /** Sequence number of the last write to such a row, or {@link #CHANGING}. */
@@ -45,6 +55,7 @@ final class ConfigurationRows {
   void changing() {
     since = CHANGING;
     kept.invalidateAll();
+    stamps.invalidateAll();
   }
 
   /**
@@ -67,21 +78,31 @@ final class ConfigurationRows {
     if (sequence < from) {
       return below;
     }
+    Function<byte[], Optional<byte[]>> get =
+        key ->
+            isOne(key)
+                ? cached(kept, ByteBuffer.wrap(key), from, sequence, () -> below.get(key))
+                : below.get(key);
     return below.lookingUpBy(
-        key -> isOne(key) ? cached(from, sequence, below, key) : below.get(key));
+        get,
+        name ->
+            cached(
+                stamps,
+                name,
+                from,
+                sequence,
+                () -> get.apply(RowKeys.bucket(name)).map(BucketStamp::of)));
   }
 
-  private Optional<byte[]> cached(long from, long sequence, IndexView below, byte[] key) {
-    var name = ByteBuffer.wrap(key);
-    var known = kept.getIfPresent(name);
+  private <K, T> Optional<T> cached(
+      Cache<K, Kept<T>> cache, K key, long from, long sequence, Supplier<Optional<T>> read) {
+    var known = cache.getIfPresent(key);
     // Cached since the last write to such a row, so the snapshot has the same row.
     if (known != null && known.sequence >= from && since == from) {
-      return known.row;
+      return Optional.of(known.value);
     }
-    var row = below.get(key);
-    if (row.isPresent()) {
-      kept.put(name, new Kept(sequence, row));
-    }
-    return row;
+    var found = read.get();
+    found.ifPresent(value -> cache.put(key, new Kept<>(sequence, value)));
+    return found;
   }
 }

@@ -4,6 +4,7 @@ import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexReply;
 import coffer.node.index.row.BucketCodec;
 import coffer.node.index.row.BucketOutlines;
+import coffer.node.index.row.BucketStamp;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
@@ -30,7 +31,7 @@ final class BucketDecisions {
 
   /** Fails with NoSuchBucket when the bucket of that id no longer exists. */
   static void require(IndexView view, Bucket bucket) {
-    var present = view.get(RowKeys.bucket(bucket.name())).map(BucketCodec::id);
+    var present = view.stamp(bucket.name()).map(BucketStamp::id);
     if (!present.equals(Optional.of(bucket.id()))) {
       throw new StoreException(Failure.NO_SUCH_BUCKET);
     }

@@ -4,10 +4,9 @@ import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexCall.RingWrite;
 import coffer.node.index.call.IndexReply;
 import coffer.node.index.record.ObjectRecord;
-import coffer.node.index.row.BucketCodec;
+import coffer.node.index.row.BucketStamp;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.PositionCodec;
-import coffer.node.index.row.RowKeys;
 import coffer.store.object.ObjectInfo;
 import java.time.Instant;
 import java.util.List;
@@ -139,8 +138,7 @@ public final class CallDecisions {
   public static IndexReply read(IndexView view, IndexCall.Read read) {
     return switch (read) {
       case IndexCall.FindBucket(var name, var known) ->
-          known.isPresent()
-                  && view.get(RowKeys.bucket(name)).map(BucketCodec::fingerprint).equals(known)
+          known.isPresent() && view.stamp(name).map(BucketStamp::fingerprint).equals(known)
               ? new IndexReply.Done()
               : BucketDecisions.lookUp(view, name);
       case IndexCall.ListBuckets list -> BucketDecisions.page(view, list);

@@ -1,9 +1,11 @@
 package coffer.node.index.group;
 
 import coffer.node.index.row.BucketOutlines;
+import coffer.node.index.row.BucketStamp;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowCursor;
+import coffer.node.index.row.RowKeys;
 import java.util.Arrays;
 import java.util.Map.Entry;
 import java.util.NavigableMap;
@@ -28,6 +30,12 @@ final class BatchOverlay {
       public Optional<byte[]> get(byte[] key) {
         var pending = rows.get(key);
         return pending == null ? applied.get(key) : pending;
+      }
+
+      @Override
+      public Optional<BucketStamp> stamp(String bucket) {
+        var pending = rows.get(RowKeys.bucket(bucket));
+        return pending == null ? applied.stamp(bucket) : pending.map(BucketStamp::of);
       }
 
       @Override

@@ -25,6 +25,7 @@ import coffer.node.index.outbox.EventDecisions;
 import coffer.node.index.quota.GroupQuotas;
 import coffer.node.index.row.IndexView;
 import coffer.node.peer.placement.PlacedBlob;
+import coffer.node.runtime.dispatch.SerialExecutor;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import java.time.Duration;
@@ -73,6 +74,10 @@ public final class IndexGroup implements GroupReplica {
   private final BooleanSupplier room;
   private volatile Optional<String> writeRefusal = Optional.empty();
   private final Executor reader;
+
+  /** Reads one long row at a time, so that their buckets cannot take all threads or cores. */
+  private final Executor longRowReader = new SerialExecutor();
+
   private final AtomicInteger writing = new AtomicInteger();
   private final ReadLimiter reads = new ReadLimiter(WAITING_MAX);
   private final AppliedWaits waits;
@@ -400,6 +405,9 @@ public final class IndexGroup implements GroupReplica {
    */
   private <R> CompletionStage<R> readNowOrSoon(IndexCall.Read call, Function<IndexView, R> read) {
     var found = new PartialRead();
+    if (readsLongRow(call)) {
+      return readAsync(longRowReader, read, found);
+    }
     if (call.point() && !closed) {
       try {
         var value = rows.readHere(read, found, reads.oneAtATime());
@@ -410,13 +418,21 @@ public final class IndexGroup implements GroupReplica {
         return CompletableFuture.failedStage(translated(failure));
       }
     }
-    return readAsync(read, found);
+    return readAsync(reader, read, found);
   }
 
-  private <R> CompletionStage<R> readAsync(Function<IndexView, R> read, PartialRead found) {
+  /** A caller that already has the bucket needs only its stamp, unless it has changed. */
+  private boolean readsLongRow(IndexCall.Read call) {
+    return call instanceof IndexCall.FindBucket(var name, var known)
+        && known.isEmpty()
+        && rows.counters().outlines().filter(all -> all.hasLongRow(name)).isPresent();
+  }
+
+  private <R> CompletionStage<R> readAsync(
+      Executor threads, Function<IndexView, R> read, PartialRead found) {
     var answer = new CompletableFuture<R>();
     try {
-      reader.execute(
+      threads.execute(
           () -> {
             try {
               requireOpen();

@@ -5,29 +5,19 @@ import com.github.benmanes.caffeine.cache.Cache;
 import java.util.Arrays;
 import java.util.function.Supplier;
 
-/** A cache of what rows mean. It compares their bytes, so it is never stale. */
+/** A cache of what the rows of targets mean. It compares their bytes, so it is never stale. */
 final class ParsedRows<T> {
+  private static final int HEAP_DIVISOR = 512;
+
   /** A row, and about twice its size for what it means. */
   private static final int BYTES_PER_ROW_BYTE = 3;
 
   private record Parsed<T>(byte[] row, T value) {}
 
-  private final Cache<String, Parsed<T>> known;
-
-  /**
-   * @param heapDivisor as in {@link Caches#ofHeap}
-   */
-  ParsedRows(int heapDivisor) {
-    known =
-        Caches.<String, Parsed<T>>ofHeap(
-                heapDivisor, (_, parsed) -> (long) BYTES_PER_ROW_BYTE * parsed.row().length)
-            .build();
-  }
-
-  /** For rows of targets, which are short. */
-  ParsedRows() {
-    this(512);
-  }
+  private final Cache<String, Parsed<T>> known =
+      Caches.<String, Parsed<T>>ofHeap(
+              HEAP_DIVISOR, (_, parsed) -> (long) BYTES_PER_ROW_BYTE * parsed.row().length)
+          .build();
 
   T of(String name, byte[] row, Supplier<T> parse) {
     var found = known.getIfPresent(name);

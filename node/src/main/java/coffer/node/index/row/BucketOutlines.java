@@ -6,10 +6,12 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -20,6 +22,9 @@ import java.util.stream.Stream;
  * applied rows. With them a listing reads no row, however long the rows are. Thread-safe.
  */
 public final class BucketOutlines {
+  /** To decrypt and decode a shorter row takes about as long as a request. */
+  private static final int LONG_LENGTH_MIN = 32 * 1024;
+
   @GuardedBy("this")
   private final NavigableMap<String, Bucket> all = new TreeMap<>();
 
@@ -29,6 +34,9 @@ public final class BucketOutlines {
   /** The buckets whose rows are damaged or not authenticated, and so may be of any account. */
   @GuardedBy("this")
   private final TreeSet<String> unknown = new TreeSet<>();
+
+  @GuardedBy("this")
+  private final Set<String> withLongRows = new HashSet<>();
 
   /** Whether a listing for an account, or for {@link Buckets#ANY_ACCOUNT}, is about an owner. */
   public static boolean selects(String account, String owner) {
@@ -46,6 +54,9 @@ public final class BucketOutlines {
       unknown.add(name);
       return;
     }
+    if (bucket.get().documentLength() >= LONG_LENGTH_MIN) {
+      withLongRows.add(name);
+    }
     var outline = bucket.get().outline();
     all.put(name, outline);
     byAccount.computeIfAbsent(outline.account(), _ -> new TreeMap<>()).put(name, outline);
@@ -53,6 +64,7 @@ public final class BucketOutlines {
 
   public synchronized void remove(String name) {
     unknown.remove(name);
+    withLongRows.remove(name);
     var before = all.remove(name);
     if (before != null) {
       byAccount.computeIfPresent(
@@ -62,6 +74,11 @@ public final class BucketOutlines {
             return own.isEmpty() ? null : own;
           });
     }
+  }
+
+  /** Whether it can take milliseconds to read the row of a bucket. */
+  public synchronized boolean hasLongRow(String name) {
+    return withLongRows.contains(name);
   }
 
   /** The number of the buckets of all accounts. */

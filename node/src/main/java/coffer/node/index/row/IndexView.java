@@ -26,6 +26,11 @@ public interface IndexView {
     return Optional.empty();
   }
 
+  /** Empty if there is no such bucket. A view that caches stamps need not read the row. */
+  default Optional<BucketStamp> stamp(String bucket) {
+    return get(RowKeys.bucket(bucket)).map(BucketStamp::of);
+  }
+
   /** Whether a row has the prefix. */
   default boolean hasAny(byte[] prefix) {
     try (var cursor = cursor(prefix)) {
@@ -48,11 +53,22 @@ public interface IndexView {
 
   /** The same rows, with point lookups replaced by {@code get}. */
   default IndexView lookingUpBy(Function<byte[], Optional<byte[]>> get) {
+    return lookingUpBy(get, this::stamp);
+  }
+
+  /** The same rows, with the lookups of stamps replaced too. */
+  default IndexView lookingUpBy(
+      Function<byte[], Optional<byte[]>> get, Function<String, Optional<BucketStamp>> stamp) {
     var below = this;
     return new IndexView() {
       @Override
       public Optional<byte[]> get(byte[] key) {
         return get.apply(key);
+      }
+
+      @Override
+      public Optional<BucketStamp> stamp(String bucket) {
+        return stamp.apply(bucket);
       }
 
       @Override

@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.index.record.Samples;
+import coffer.node.index.row.BucketCodec;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.store.event.Target;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -87,6 +90,29 @@ final class ConfigurationRowsTest {
 
     assertArrayEquals("before".getBytes(), old.get(KEY).orElseThrow());
     assertEquals("after", read(6, after), "and leaves nothing old");
+  }
+
+  @Test
+  void stampStaysWhenItsRowDoesNotFitAndEndsWithAChange() {
+    var bucket = Samples.bucket("photos", 1);
+    var row = BucketCodec.encode(bucket);
+    var asked = new AtomicInteger();
+    var tooLong = Arrays.copyOf(row, (int) (Runtime.getRuntime().maxMemory() / 100));
+    var rows =
+        before.lookingUpBy(
+            _ -> {
+              asked.incrementAndGet();
+              return Optional.of(tooLong);
+            });
+    for (int request = 0; request < 3; request++) {
+      var view = new PartialRead().over(this, 5, configuration.over(5, rows));
+      assertEquals(bucket.id(), view.stamp("photos").orElseThrow().id());
+    }
+    assertEquals(1, asked.get());
+
+    configuration.changing();
+    configuration.changed(6);
+    assertEquals(Optional.empty(), configuration.over(6, new CountedRows()).stamp("photos"));
   }
 
   @Test
