@@ -1,6 +1,7 @@
 package coffer.fuzz;
 
 import coffer.http.auth.sigv4.AwsChunkedTarget;
+import coffer.http.auth.sigv4.SignedChunksTarget;
 import coffer.http.s3.form.FormTarget;
 import coffer.http.server.FramingTarget;
 import coffer.node.backup.format.BackupTarget;
@@ -14,14 +15,24 @@ public final class Fuzzer {
   /** By the name of their folder of seeds in {@code src/test/resources/fuzz}. */
   static final Map<String, FuzzTarget> TARGETS =
       Map.of(
-          "aws-chunked", new AwsChunkedTarget(),
-          "backup", new BackupTarget(),
-          "form", new FormTarget(),
-          "framing", new FramingTarget(),
-          "manifest", new ManifestTarget(),
-          "policy", new PolicyTarget(),
-          "row", new RowTarget(),
-          "xml", new XmlTarget());
+          "aws-chunked",
+          new AwsChunkedTarget(),
+          "backup",
+          new BackupTarget(),
+          "form",
+          new FormTarget(),
+          "framing",
+          new FramingTarget(),
+          "manifest",
+          new ManifestTarget(),
+          "policy",
+          new PolicyTarget(),
+          "row",
+          new RowTarget(),
+          "signed-chunks",
+          new SignedChunksTarget(),
+          "xml",
+          new XmlTarget());
 
   /** What an input of up to 16 KiB may allocate, including garbage. */
   static final long ALLOCATED_BYTES_MAX = 32 << 20;

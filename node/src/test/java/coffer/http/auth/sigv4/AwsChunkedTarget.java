@@ -17,29 +17,40 @@ import org.apache.pekko.util.ByteString;
  * must not depend on how the data arrives.
  */
 public final class AwsChunkedTarget implements FuzzTarget {
-  private static final Optional<String> TRAILER = Optional.of("x-amz-checksum-crc32");
+  static final String TRAILER = "x-amz-checksum-crc32";
   private static final ChecksumAlgorithm CRC32 = ChecksumAlgorithm.CRC32;
 
   @Override
   public boolean accepts(byte[] input) {
     int length = input.length == 0 ? 0 : Byte.toUnsignedInt(input[0]);
-    var body = FuzzTarget.rest(input);
-    var whole = decoded(List.of(body), length);
-    assertEquals(whole, decoded(FuzzTarget.pieces(body), length));
-    whole.ifPresent(data -> assertEquals(length, data.size()));
-    return whole.isPresent();
+    return decoded(FuzzTarget.rest(input), length, Optional.empty()).isPresent();
   }
 
-  /** A body of an odd length has a trailer. */
-  private static Optional<ByteString> decoded(List<byte[]> pieces, int length) {
-    var trailer = TRAILER.filter(_ -> length % 2 == 1);
+  static boolean hasTrailer(int decodedLength) {
+    return decodedLength % 2 == 1;
+  }
+
+  /** Empty if the body is refused. */
+  static Optional<ByteString> decoded(
+      byte[] body, int length, Optional<PayloadSigning.SignedChunks> signing) {
+    var whole = fromPieces(List.of(body), length, signing);
+    assertEquals(whole, fromPieces(FuzzTarget.pieces(body), length, signing));
+    whole.ifPresent(data -> assertEquals(length, data.size()));
+    return whole;
+  }
+
+  private static Optional<ByteString> fromPieces(
+      List<byte[]> pieces, int length, Optional<PayloadSigning.SignedChunks> signing) {
+    var trailer = Optional.of(TRAILER).filter(_ -> hasTrailer(length));
     var declared =
         new DeclaredChecksums(trailer.map(_ -> CRC32), Optional.empty(), trailer, Optional.empty());
     var digests =
         new BodyDigests(
             new BodyDigests.Expected(
                 OptionalLong.of(length), Optional.empty(), declared, CRC32, false));
-    var chunks = new AwsChunks(Optional.empty(), length, trailer.isPresent(), trailer, digests);
+    var chunks =
+        new AwsChunks(
+            signing.map(ChunkSignatures::new), length, trailer.isPresent(), trailer, digests);
     var data = ByteString.createBuilder();
     try {
       pieces.forEach(piece -> chunks.decode(piece).forEach(data::append));
