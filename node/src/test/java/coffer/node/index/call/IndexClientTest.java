@@ -16,6 +16,8 @@ import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.event.Origin;
 import coffer.store.object.WriteCondition;
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -144,6 +146,24 @@ final class IndexClientTest {
   private static void assertNotLeading(CompletionStage<IndexReply> answer) {
     var thrown = assertThrows(CompletionException.class, () -> get(answer));
     assertInstanceOf(NotLeadingException.class, thrown.getCause());
+  }
+
+  @Test
+  void longRowOfABucketIsNotReadOnTheCallersThread() {
+    int length = 500_000;
+    call(0, new IndexCall.CreateBucket(BUCKET.withLifecycle(Optional.of(" ".repeat(length)))));
+    var group = cluster.nodes.getFirst().group;
+    var find = new IndexCall.FindBucket(BUCKET.name(), Optional.empty());
+    get(group.carryOut(find, Optional.empty()));
+    var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+
+    long before = threads.getCurrentThreadAllocatedBytes();
+    var found =
+        assertInstanceOf(IndexReply.OneBucket.class, get(group.carryOut(find, Optional.empty())));
+    long allocated = threads.getCurrentThreadAllocatedBytes() - before;
+
+    assertEquals(length, found.bucket().orElseThrow().documentLength());
+    assertTrue(allocated < length, allocated + " bytes");
   }
 
   @Test

@@ -6,13 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import coffer.node.index.decision.Decision;
 import coffer.node.index.decision.MapCursor;
 import coffer.node.index.decision.MapView;
+import coffer.node.index.record.Samples;
+import coffer.node.index.row.BucketCodec;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowCursor;
+import coffer.node.index.row.RowKeys;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -38,6 +43,19 @@ final class BatchOverlayTest {
       assertEquals(
           rows(new MapCursor(model.headMap(end, false)), bytes), rows(view.cursorUpTo(end), bytes));
     }
+  }
+
+  @Test
+  void stampShowsPendingChanges() {
+    var bucket = Samples.bucket("photos", 1);
+    var key = RowKeys.bucket("photos");
+    var applied = new MapView();
+    applied.apply(new Decision<>(new RowChanges().put(key, BucketCodec.encode(bucket)), true));
+    var pending = new BatchOverlay();
+    assertEquals(bucket.id(), pending.over(applied).stamp("photos").orElseThrow().id());
+
+    pending.add(new RowChanges().delete(key));
+    assertEquals(Optional.empty(), pending.over(applied).stamp("photos"));
   }
 
   private static RowChanges change(Random random, TreeMap<byte[], byte[]> model, int count) {
