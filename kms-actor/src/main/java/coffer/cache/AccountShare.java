@@ -5,6 +5,12 @@ package coffer.cache;
  * and large ones always leave room for smaller ones.
  */
 public final class AccountShare {
+  /**
+   * How much of a quota is taken. The largest account is the first to be refused, once it has as
+   * much as is free.
+   */
+  public record Use(long quotaBytes, long usedBytes, long largestAccountBytes) {}
+
   private AccountShare() {}
 
   /**

@@ -10,6 +10,9 @@ import java.util.concurrent.CompletionStage;
  * coffer.store.StoreException}.
  */
 public interface Buckets {
+  /** How many buckets an account can have unless the operator says otherwise, as on AWS. */
+  int PER_ACCOUNT_DEFAULT = 10_000;
+
   /** In place of an account, for a listing of the buckets of all. */
   String ANY_ACCOUNT = "*";
 

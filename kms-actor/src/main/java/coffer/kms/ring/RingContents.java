@@ -50,6 +50,12 @@ public final class RingContents {
     return bytes;
   }
 
+  long bytesOfLargestAccount() {
+    // No key in UTF-8 has the byte 0xFF.
+    return bytesByAccount.range(new byte[0], new byte[] {(byte) 0xFF}).stream()
+        .reduce(0L, Math::max);
+  }
+
   /** Adds or replaces a row. */
   public RingContents with(Row row) {
     var rest = without(row.id());

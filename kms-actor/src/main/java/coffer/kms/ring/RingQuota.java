@@ -1,5 +1,6 @@
 package coffer.kms.ring;
 
+import coffer.cache.AccountShare;
 import coffer.kms.ring.KeyRing.Row;
 import coffer.kms.ring.KeyRing.Write;
 import java.util.HashMap;
@@ -12,8 +13,8 @@ import java.util.function.Function;
 
 /**
  * The quota of what every node keeps in memory for accounts. All accounts together may take an
- * eighth of the heap, and one account as much as stays free, so that large ones always leave room
- * for smaller ones. A change that does not grow is always allowed. Thread-safe.
+ * eighth of the heap, and one account its {@link AccountShare} of that. A change that does not grow
+ * is always allowed. Thread-safe.
  */
 public final class RingQuota {
   /** Read once, since the JVM's figure varies with the sizes of its generations. */
@@ -47,6 +48,12 @@ public final class RingQuota {
     return BYTES_OF_HEAP;
   }
 
+  /** How much of the quota the rows of a ring take. */
+  public static AccountShare.Use use(KeyRing ring) {
+    var now = ring.contents();
+    return new AccountShare.Use(ring.bytesMax(), now.bytes(), now.bytesOfLargestAccount());
+  }
+
   /** As {@link KeyRing#write}; throws the refusal if an account would outgrow its quota. */
   public CompletionStage<Boolean> write(List<Write> writes) {
     var before = ring.contents();
@@ -56,10 +63,10 @@ public final class RingQuota {
     try {
       // Read again: a write that is no longer pending is in the contents.
       var now = ring.contents();
-      long free = ring.bytesMax() - now.bytes() - growth - others;
+      long all = now.bytes() + growth + others;
       boolean ofExisting = writes.stream().anyMatch(write -> before.read(write.id()).isPresent());
       growths.forEach(
-          (account, more) -> require(account, now.bytes(account) + more, more, free, ofExisting));
+          (account, more) -> require(account, now.bytes(account) + more, more, all, ofExisting));
       return ring.write(writes).whenComplete((_, _) -> pending.addAndGet(-growth));
     } catch (RuntimeException refused) {
       pending.addAndGet(-growth);
@@ -85,15 +92,16 @@ public final class RingQuota {
     return growths;
   }
 
-  private void require(String account, long own, long growth, long free, boolean ofExisting) {
-    if (own <= free) {
+  private void require(String account, long own, long growth, long all, boolean ofExisting) {
+    long share = AccountShare.of(ring.bytesMax(), all - own);
+    if (own <= share) {
       overdrawn.remove(account);
     } else if (!ofExisting || !overdraws(account, growth)) {
       throw refusal.apply(
           ("The keys, identities, access points and queues of account %s would take more than their"
                + " quota of %d bytes of memory, which is half of what other accounts leave. Delete"
                + " some, or ask the operator for larger nodes.")
-              .formatted(account, Math.max(0, (own + free) / 2)));
+              .formatted(account, share));
     }
   }
 

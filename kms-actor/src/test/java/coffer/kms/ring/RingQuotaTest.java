@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.cache.AccountShare;
 import coffer.kms.ring.KeyRing.Write;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -45,6 +46,9 @@ final class RingQuotaTest {
       long left = 4 * MIB - ring.contents().bytes();
       assertJustBelow(left / 2, fill(account));
     }
+    var all = ring.contents();
+    assertEquals(
+        new AccountShare.Use(4 * MIB, all.bytes(), all.bytes("first")), RingQuota.use(ring));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package coffer.node.config;
 
+import coffer.store.bucket.Buckets;
 import coffer.store.bucket.RegionAliases;
 import java.util.HashSet;
 import java.util.List;
@@ -14,20 +15,35 @@ public record EndpointSettings(
     DrainSettings drain,
     RegionAliases regionAliases,
     Exposure exposure,
-    Set<String> encryptedFileSystems) {
+    Set<String> encryptedFileSystems,
+    int bucketsPerAccount) {
+  static final String BUCKETS = "buckets-per-account";
+
   static final EndpointSettings DEFAULT =
-      new EndpointSettings(DrainSettings.DEFAULT, RegionAliases.NONE, Exposure.DEFAULT, Set.of());
+      new EndpointSettings(
+          DrainSettings.DEFAULT,
+          RegionAliases.NONE,
+          Exposure.DEFAULT,
+          Set.of(),
+          Buckets.PER_ACCOUNT_DEFAULT);
 
   /**
    * @throws StartException for an invalid value
    */
   static EndpointSettings of(SettingsFile file, Environment environment, Exposure exposure) {
     return new EndpointSettings(
-        DrainSettings.of(file, environment), aliases(file), exposure, encrypted(file));
+        DrainSettings.of(file, environment),
+        aliases(file),
+        exposure,
+        encrypted(file),
+        file.find(BUCKETS)
+            .map(setting -> setting.number(1, 1_000_000))
+            .orElse(Buckets.PER_ACCOUNT_DEFAULT));
   }
 
   EndpointSettings with(Exposure other) {
-    return new EndpointSettings(drain, regionAliases, other, encryptedFileSystems);
+    return new EndpointSettings(
+        drain, regionAliases, other, encryptedFileSystems, bucketsPerAccount);
   }
 
   /** Coffer cannot see through all layers below a file system, so it takes the operator's word. */

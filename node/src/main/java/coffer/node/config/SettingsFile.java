@@ -63,6 +63,7 @@ final class SettingsFile {
           NodeConfiguration.CUT_OFF_LIMIT,
           NodeConfiguration.SIMULATED_ZONES,
           "strict-sessions",
+          EndpointSettings.BUCKETS,
           "new-buckets-unblocked",
           OWNERSHIP,
           "audit",

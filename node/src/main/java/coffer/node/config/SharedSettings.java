@@ -3,6 +3,7 @@ package coffer.node.config;
 import coffer.http.auth.oidc.ClientRegistration;
 import coffer.http.iam.SignOnSettings;
 import coffer.policy.PolicyDocument;
+import coffer.store.bucket.Buckets;
 import coffer.store.identity.ConfiguredIdentities.Account;
 import coffer.store.identity.ConfiguredIdentities.Credentials;
 import coffer.store.identity.ConfiguredIdentities.User;
@@ -49,6 +50,10 @@ public final class SharedSettings {
     values.put("new-bucket-ownership", settings.newBucketOwnership().name());
     values.put("kms-requires-sigv4", flag(clients.kmsRequiresSigV4()));
     values.put("kms-parts-require-decrypt", flag(clients.kmsPartsRequireDecrypt()));
+    int buckets = endpoint.bucketsPerAccount();
+    values.put(
+        EndpointSettings.BUCKETS,
+        buckets == Buckets.PER_ACCOUNT_DEFAULT ? "" : Integer.toString(buckets));
     values.put("min-redundancy", Integer.toString(settings.upkeep().minRedundancy()));
     values.put("repair.out-after", settings.upkeep().outAfter().toString());
     values.put("lifecycle.day", settings.lifecycle().day().toString());

@@ -1,7 +1,9 @@
 package coffer.node.index;
 
+import coffer.cache.AccountShare;
 import coffer.kms.key.KeyStates;
 import coffer.kms.ring.KeyRing;
+import coffer.kms.ring.RingQuota;
 import coffer.kms.stage.Reason;
 import coffer.node.index.call.IndexCalls;
 import coffer.node.index.call.StandaloneCalls;
@@ -343,6 +345,20 @@ public final class IndexNode implements AutoCloseable {
   /** The objects and bytes of each bucket. */
   public BucketUsages usages() {
     return usages;
+  }
+
+  /** Sets how many buckets an account can have in each group. */
+  public void limitBucketsPerAccount(int buckets) {
+    groups.values().forEach(group -> group.limitBucketsPerAccount(buckets));
+  }
+
+  /** The use of the quotas of memory: of the key ring, and of the buckets of each group. */
+  public Map<String, AccountShare.Use> memoryQuotas() {
+    var all = new LinkedHashMap<String, AccountShare.Use>();
+    all.put("keys-and-identities", RingQuota.use(keyRing));
+    groups.forEach(
+        (name, group) -> group.bucketMemory().ifPresent(use -> all.put("buckets/" + name, use)));
+    return all;
   }
 
   /** Saves rows for backups, and restores them. */

@@ -130,6 +130,7 @@ final class ClientServices {
     this.pacing = pacing;
     this.simulatedZones = configuration.simulatedZones();
     base.index().singleNodeZones().allow(configuration.singleNodeZones());
+    base.index().limitBucketsPerAccount(endpoint.bucketsPerAccount());
     this.declarations =
         new NodeDeclarations(configuration.declarations(), base, settings.zone(), this::zones);
     this.ready = () -> ready.getAsBoolean() && declarations.inPlace();

@@ -1,5 +1,6 @@
 package coffer.node.start;
 
+import coffer.cache.AccountShare.Use;
 import coffer.http.server.Traffic;
 import coffer.kms.actor.OpenedKeys;
 import coffer.kms.rootkey.RootKeySource;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
@@ -71,7 +73,31 @@ final class NodeMetrics {
         "coffer_bytes_healed_total",
         "Bytes of the copies and shards that repair has built.",
         healed(base, Progress::bytes));
+    registerQuotas(metrics, index::memoryQuotas);
     base.others().ifPresent(others -> register(metrics, others));
+  }
+
+  private static void registerQuotas(Metrics metrics, Supplier<Map<String, Use>> quotas) {
+    metrics.gauge(
+        "coffer_memory_quota_bytes",
+        "Memory that this node allows all accounts together.",
+        "quota",
+        () -> each(quotas.get(), Use::quotaBytes));
+    metrics.gauge(
+        "coffer_memory_quota_used_bytes",
+        "What all accounts take of that memory.",
+        "quota",
+        () -> each(quotas.get(), Use::usedBytes));
+    metrics.gauge(
+        "coffer_memory_quota_largest_account_bytes",
+        "What the largest account takes of that memory.",
+        "quota",
+        () -> each(quotas.get(), Use::largestAccountBytes));
+  }
+
+  private static Map<String, Long> each(Map<String, Use> quotas, ToLongFunction<Use> figure) {
+    return quotas.entrySet().stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, of -> figure.applyAsLong(of.getValue())));
   }
 
   /** Registers the cache of KMS keys. */

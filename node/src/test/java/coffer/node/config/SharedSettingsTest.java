@@ -31,6 +31,7 @@ final class SharedSettingsTest {
       region-aliases = [auto]
       s3 = false
       strict-sessions = true
+      buckets-per-account = 20000
       new-buckets-unblocked = true
       new-bucket-ownership = ObjectWriter
       kms-requires-sigv4 = false

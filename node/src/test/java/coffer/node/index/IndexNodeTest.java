@@ -1,5 +1,6 @@
 package coffer.node.index;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -73,6 +74,25 @@ final class IndexNodeTest {
     }
     try (var node = start(folder)) {
       check(node);
+    }
+  }
+
+  @Test
+  void limitOfBucketsRefusesOnlyNewOnesAndTheirMemoryIsShown() {
+    try (var node = start(folder)) {
+      node.limitBucketsPerAccount(1);
+      get(node.index().createBucket(GENERAL));
+
+      assertTrue(get(node.index().createBucket(GENERAL)).isPresent());
+      var refused =
+          assertThrows(
+              CompletionException.class,
+              () -> get(node.index().createBucket(Samples.bucket("further", 3))));
+      assertEquals(
+          Failure.TOO_MANY_BUCKETS,
+          assertInstanceOf(StoreException.class, refused.getCause()).failure());
+      var use = requireNonNull(node.memoryQuotas().get("buckets/region"));
+      assertEquals(List.of(1024L, 1024L), List.of(use.usedBytes(), use.largestAccountBytes()));
     }
   }
 

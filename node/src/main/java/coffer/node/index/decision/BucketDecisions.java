@@ -57,6 +57,13 @@ final class BucketDecisions {
         : create(view, bucket).map(IndexReply.OneBucket::new);
   }
 
+  /** Whether {@link #createOrRefer} would store a bucket that the group has never had. */
+  static boolean isNewHere(IndexView view, Bucket bucket) {
+    return view.stamp(bucket.name()).isEmpty()
+        && successor(view).isEmpty()
+        && !hasObjects(view, bucket);
+  }
+
   /** The group that takes new buckets in place of this one. Only the region's rows name one. */
   private static Optional<String> successor(IndexView view) {
     return GroupDecisions.objectsAreReady(view)
@@ -74,12 +81,7 @@ final class BucketDecisions {
     if (present.isPresent()) {
       return Decision.unchanged(present);
     }
-    if (!hasObjects(view, bucket)) {
-      view.outlines()
-          .ifPresent(
-              known ->
-                  BucketLimits.OF_NODE.requireRoom(known.count(bucket.account()), known.count()));
-    }
+
     return new Decision<>(store(bucket), Optional.empty());
   }
 

@@ -1,5 +1,6 @@
 package coffer.node.index.group;
 
+import coffer.cache.AccountShare;
 import coffer.kms.key.KeyStates;
 import coffer.kms.ring.KeyRing;
 import coffer.kms.stage.StageFailure;
@@ -11,6 +12,7 @@ import coffer.node.index.call.IndexReply;
 import coffer.node.index.call.NotLeadingException;
 import coffer.node.index.database.IndexRows;
 import coffer.node.index.database.PartialRead;
+import coffer.node.index.decision.BucketLimits;
 import coffer.node.index.decision.CallDecisions;
 import coffer.node.index.decision.CommitKeys;
 import coffer.node.index.decision.Decision;
@@ -85,6 +87,7 @@ public final class IndexGroup implements GroupReplica {
   private volatile Optional<Supplier<CompletionStage<Void>>> keyRefresh = Optional.empty();
   private volatile Optional<KeyLease> keyLease = Optional.empty();
   private volatile Predicate<PlacedBlob> redundant = _ -> true;
+  private volatile BucketLimits bucketLimits = BucketLimits.DEFAULT;
   private volatile boolean closed;
 
   /**
@@ -152,6 +155,16 @@ public final class IndexGroup implements GroupReplica {
   /** Sets the check that new blobs must pass when this replica decides on their commit. */
   public void requireOfNewBlobs(Predicate<PlacedBlob> redundant) {
     this.redundant = redundant;
+  }
+
+  /** Sets how many buckets an account can have when this replica decides on a new one. */
+  public void limitBucketsPerAccount(int buckets) {
+    bucketLimits = BucketLimits.DEFAULT.withOfAccount(buckets);
+  }
+
+  /** The memory of the group's buckets; empty until they are loaded. */
+  public Optional<AccountShare.Use> bucketMemory() {
+    return rows.counters().outlines().map(bucketLimits::use);
   }
 
   /** Whether the log accepts writes; see {@link ReplicatedLog#writable}. */
@@ -304,6 +317,7 @@ public final class IndexGroup implements GroupReplica {
         trusted,
         write -> {
           keys.check(view, write);
+          bucketLimits.check(view, write);
           return alone
               ? ForgedRowDiscard.decide(view, write, now, trusted)
               : CallDecisions.decide(view, write, now, trusted);

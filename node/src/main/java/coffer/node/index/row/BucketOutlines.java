@@ -92,6 +92,10 @@ public final class BucketOutlines {
     return own == null ? 0 : own.size();
   }
 
+  public synchronized int countOfLargestAccount() {
+    return byAccount.values().stream().mapToInt(Map::size).max().orElse(0);
+  }
+
   /**
    * The first outlines after a name.
    *

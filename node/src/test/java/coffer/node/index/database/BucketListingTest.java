@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexReply;
+import coffer.node.index.decision.BucketLimits;
 import coffer.node.index.decision.CallDecisions;
 import coffer.node.index.log.LogPosition;
 import coffer.node.index.record.Samples;
@@ -145,6 +146,11 @@ final class BucketListingTest {
 
   private static void create(IndexRows rows, Bucket bucket) {
     var call = new IndexCall.CreateBucket(bucket);
+    rows.read(
+        view -> {
+          BucketLimits.DEFAULT.check(view, call);
+          return call;
+        });
     apply(
         rows,
         rows.decide(view -> CallDecisions.decide(view, call, Samples.NOW, Optional::empty))
