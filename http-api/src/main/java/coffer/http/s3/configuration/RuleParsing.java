@@ -25,9 +25,6 @@ import java.util.function.IntFunction;
 public final class RuleParsing {
   private static final int HEAP_DIVISOR = 16;
 
-  /** Shorter documents are parsed at once, and so are never refused. */
-  private static final int LENGTH_MIN = 32 * 1024;
-
   public static final RuleParsing OF_NODE =
       new RuleParsing(DocumentThreads::forLength, Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
 
@@ -53,7 +50,7 @@ public final class RuleParsing {
    * @return empty if the bucket has no such document
    */
   public <T> CompletionStage<Optional<T>> of(BucketDocument<T> document, Bucket bucket) {
-    if (document.length(bucket) < LENGTH_MIN) {
+    if (document.length(bucket) < DocumentThreads.BYTES_MIN) {
       return CompletableFuture.completedFuture(bucket).thenApply(document::parse);
     }
     var known = document.ifParsed(bucket);
