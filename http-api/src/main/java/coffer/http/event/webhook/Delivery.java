@@ -193,11 +193,11 @@ final class Delivery implements AutoCloseable {
       counts.withheld(entry.get().event().bucket().account());
       acknowledge(line, () -> {}, now);
     } else {
-      post(webhook, line, entry.get(), breaker, now);
+      post(webhook, line, entry.get(), breaker);
     }
   }
 
-  private void post(Webhook webhook, Line line, Entry entry, Breaker breaker, long now) {
+  private void post(Webhook webhook, Line line, Entry entry, Breaker breaker) {
     var account = entry.event().bucket().account();
     var attempt = deferred.contains(account) ? Optional.<Attempt>empty() : attempt(account);
     if (attempt.isEmpty()) {
