@@ -3,6 +3,7 @@ package coffer.http;
 import coffer.http.auth.Caller;
 import coffer.http.auth.S3Call;
 import coffer.http.auth.admission.Admission;
+import coffer.http.auth.admission.DocumentPace;
 import coffer.http.auth.admission.Meter;
 import coffer.http.server.load.LoadControl;
 import coffer.http.wire.S3Response;
@@ -16,16 +17,22 @@ import java.util.function.Function;
  * closed to all, unsigned requests count for the bucket's owner, and bodies keep to their limits.
  * Only then does a request wait for the node, so that a limited account holds no place meanwhile.
  */
-record AdmittedCalls(Admission admission, Buckets buckets, LoadControl load) {
+record AdmittedCalls(
+    Admission admission, Buckets buckets, DocumentPace documents, LoadControl load) {
   CompletionStage<S3Response> handle(
       S3Call call, Function<S3Call, CompletionStage<S3Response>> operation) {
+    var account = call.caller().principal().account();
     return withinLimits(
         call,
-        paced ->
-            load.handle(
-                paced.request(),
-                paced.caller().principal().account(),
-                (admitted, turn) -> operation.apply(paced.with(admitted, turn))));
+        limited ->
+            documents.handle(
+                limited.request(),
+                account,
+                paced ->
+                    load.handle(
+                        paced,
+                        account,
+                        (admitted, turn) -> operation.apply(limited.with(admitted, turn)))));
   }
 
   /** Without the wait for the node, for work that has a pace of its own. */

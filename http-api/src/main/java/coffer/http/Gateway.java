@@ -4,6 +4,7 @@ import coffer.audit.Audit;
 import coffer.http.admin.S3Delegation;
 import coffer.http.auth.Authentication;
 import coffer.http.auth.S3Call;
+import coffer.http.auth.admission.DocumentPace;
 import coffer.http.auth.sigv4.SigV4Verifier;
 import coffer.http.batch.JobGateway;
 import coffer.http.console.ConsoleOrigin;
@@ -160,7 +161,8 @@ public final class Gateway {
                 verifier,
                 parts.settings().kmsRequiresSigV4())
             .with(shared.admission());
-    this.admitted = new AdmittedCalls(shared.admission(), parts.buckets(), parts.load());
+    this.admitted =
+        new AdmittedCalls(shared.admission(), parts.buckets(), DocumentPace.ofHeap(), parts.load());
     this.environment =
         environment(parts, verifier, parts.buckets(), parts.objects(), parts.uploads());
     this.files =

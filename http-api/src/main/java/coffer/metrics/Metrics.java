@@ -36,6 +36,8 @@ import java.util.function.Supplier;
  * names of buckets only if the operator wants that. Thread-safe.
  */
 public final class Metrics implements KmsCallListener {
+  private static final int TIMED_BODY_BYTES = 32 << 10;
+
   private static final double[] BUCKETS_SECONDS = {
     0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10
   };
@@ -167,7 +169,12 @@ public final class Metrics implements KmsCallListener {
       case "CreateJob", "DescribeJob", "ListJobs", "Admin" -> {
         // Whoever watches a job should not make it yield.
       }
-      default -> latencies.other(duration.toNanos());
+      default -> {
+        // A long body takes long by nature, and may have waited for its account's pace.
+        if (bodyBytes < TIMED_BODY_BYTES) {
+          latencies.other(duration.toNanos());
+        }
+      }
     }
   }
 

@@ -33,7 +33,6 @@ public final class LoadControl {
   private final LongSupplier nanoTime;
   private final OverloadWatch watch;
   private final Lanes lanes;
-  private final DocumentPace documents;
 
   /**
    * The size of a node.
@@ -59,13 +58,6 @@ public final class LoadControl {
     nanoTime = scheduler.nanoTime();
     watch = new OverloadWatch(nanoTime, cpuLoad);
     lanes = Lanes.of(node, scheduler, watch);
-    documents =
-        new DocumentPace(
-            node.heapBytes(),
-            nanoTime,
-            nanos ->
-                CompletableFuture.delayedExecutor(
-                    nanos, TimeUnit.NANOSECONDS, scheduler.threads()));
   }
 
   /**
@@ -78,13 +70,6 @@ public final class LoadControl {
       String account,
       BiFunction<S3Request, Turn, CompletionStage<S3Response>> operation) {
     var ticket = new Ticket(lanes, Applicant.of(request, account, nanoTime.getAsLong()));
-    return documents.handle(request, account, paced -> run(ticket, paced, operation));
-  }
-
-  private CompletionStage<S3Response> run(
-      Ticket ticket,
-      S3Request request,
-      BiFunction<S3Request, Turn, CompletionStage<S3Response>> operation) {
     return ticket
         .begin(request)
         .thenCompose(

@@ -1,10 +1,9 @@
-package coffer.http.server.load;
+package coffer.http.auth.admission;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Errors;
 import coffer.http.fakes.Samples;
 import coffer.http.wire.Entity;
 import coffer.http.wire.S3Request;
@@ -135,7 +134,7 @@ class DocumentPaceTest {
     delete("a", 8 * SHARE);
     delete("a", 3 * SHARE);
     var refused = assertThrows(CompletionException.class, () -> delete("a", 8 * SHARE));
-    assertEquals(S3Error.SlowDown, S3Errors.forClient(refused).error());
+    assertTrue(RateRefusal.is(refused.getCause()));
 
     now.addAndGet(Duration.ofSeconds(2).toNanos());
     read("other");

@@ -1,8 +1,6 @@
-package coffer.http.server.load;
+package coffer.http.auth.admission;
 
 import coffer.cache.Caches;
-import coffer.http.error.S3Error;
-import coffer.http.error.S3Exception;
 import coffer.http.wire.BodyBufferBudget;
 import coffer.http.wire.DocumentThreads;
 import coffer.http.wire.Entity;
@@ -18,6 +16,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
@@ -28,12 +27,11 @@ import java.util.function.LongSupplier;
  * while it copies one. So a document waits until the account's earlier ones and their answers are
  * paid for. Thread-safe.
  */
-final class DocumentPace {
+public final class DocumentPace {
   /** Another account counts as being served for so long after its last request. */
   static final long COMPANY_NANOS = Duration.ofSeconds(1).toNanos();
 
-  /** The lanes need the rest of a request's time. */
-  private static final long WAIT_NANOS_MAX = Lane.WAIT_NANOS_MAX / 2;
+  private static final long WAIT_NANOS_MAX = Duration.ofSeconds(10).toNanos();
 
   /** Each second pays for this part of the heap. */
   private static final int HEAP_DIVISOR = 32;
@@ -60,8 +58,18 @@ final class DocumentPace {
     this.last = new Last("", nanoTime.getAsLong() - COMPANY_NANOS);
   }
 
+  public static DocumentPace ofHeap() {
+    return new DocumentPace(
+        Runtime.getRuntime().maxMemory(),
+        System::nanoTime,
+        nanos ->
+            nanos == 0
+                ? Runnable::run
+                : CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS));
+  }
+
   /** Handles any request; one with a long document first waits, or fails with SlowDown. */
-  CompletionStage<S3Response> handle(
+  public CompletionStage<S3Response> handle(
       S3Request request,
       String account,
       Function<S3Request, CompletionStage<S3Response>> operation) {
@@ -80,8 +88,7 @@ final class DocumentPace {
     if (wait > WAIT_NANOS_MAX) {
       take(account, -declared);
       return CompletableFuture.failedStage(
-          new S3Exception(
-              S3Error.SlowDown, "This account sends long XML documents faster than its share."));
+          RateRefusal.of(account, "This account sends long XML documents faster than its share."));
     }
     var charged =
         body.length().isPresent()
