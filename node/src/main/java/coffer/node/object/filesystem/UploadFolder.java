@@ -223,14 +223,7 @@ final class UploadFolder {
         var out =
             FileChannel.open(joined, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
       for (var part : parts) {
-        var row =
-            row(folder, part.number())
-                .orElseThrow(() -> new StoreException(Failure.NO_SUCH_UPLOAD));
-        try (var in = FileChannel.open(folder.entry(row.file()), StandardOpenOption.READ)) {
-          for (long at = 0; at < row.size(); ) {
-            at += in.transferTo(at, row.size() - at, out);
-          }
-        }
+        append(folder, part, out);
       }
       out.force(true);
       return joined;
@@ -238,6 +231,33 @@ final class UploadFolder {
       Files.deleteIfExists(joined);
       throw failed;
     }
+  }
+
+  /** Fails with InvalidPart if the part has been uploaded again since it was checked. */
+  private static void append(OpenDirectory folder, Part part, FileChannel out) throws IOException {
+    var row =
+        row(folder, part.number()).orElseThrow(() -> new StoreException(Failure.NO_SUCH_UPLOAD));
+    if (!part(row).equals(part)) {
+      throw invalid(part, "was replaced during the completion");
+    }
+    try (var in = FileChannel.open(folder.entry(row.file()), StandardOpenOption.READ)) {
+      for (long at = 0; at < row.size(); ) {
+        long copied = in.transferTo(at, row.size() - at, out);
+        if (copied == 0) {
+          throw invalid(part, "has lost its end on the disk. Upload it again");
+        }
+        at += copied;
+      }
+    } catch (NoSuchFileException gone) {
+      throw invalid(part, "was replaced or deleted during the completion");
+    }
+  }
+
+  private static StoreException invalid(Part part, String why) {
+    return new StoreException(
+        Failure.INVALID_PART,
+        "Part " + part.number() + " " + why + ".",
+        Map.of("PartNumber", String.valueOf(part.number())));
   }
 
   /** Deletes an upload with its parts; returns whether it existed. */

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 final class FileUploadsTest {
@@ -141,6 +142,39 @@ final class FileUploadsTest {
     assertEquals(Failure.NO_SUCH_UPLOAD, refusal(() -> get(uploads.abort(BUCKET, "a", "other"))));
     Files.delete(folder.resolve("a"));
     assertEquals(Failure.NO_SUCH_UPLOAD, refusal(() -> complete(upload, part.etag())));
+  }
+
+  private Uploads.Part put(Upload upload, String content) {
+    var body = GeneratedBody.of(content.getBytes(StandardCharsets.UTF_8));
+    return get(uploads.putPart(BUCKET, upload, 1, body, Requester.of(Principal.ANONYMOUS)));
+  }
+
+  @Test
+  void partThatIsReplacedAfterItsCheckIsNotJoined() {
+    var upload = create("a");
+    var checked = put(upload, "first");
+    put(upload, "other");
+
+    var refused =
+        assertThrows(
+            StoreException.class,
+            () -> new UploadFolder(tree.own()).join(upload.uploadId(), List.of(checked)));
+    assertEquals(Failure.INVALID_PART, refused.failure());
+  }
+
+  @Test
+  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void truncatedPartIsRefusedUntilItIsUploadedAgain() throws IOException {
+    var upload = create("a");
+    var etag = put(upload, "content").etag();
+    try (var files = Files.walk(folder)) {
+      var bytes = files.filter(file -> file.getFileName().toString().startsWith("bytes-"));
+      Files.writeString(bytes.findAny().orElseThrow(), "cont");
+    }
+    assertEquals(Failure.INVALID_PART, refusal(() -> complete(upload, etag)));
+
+    complete(upload, put(upload, "content").etag());
+    assertEquals("content", Files.readString(folder.resolve("a")));
   }
 
   /** A client may send any text, also a path out of the folder for uploads. */
