@@ -42,9 +42,6 @@ final class RepairCalls {
   /**
    * Asks a node to confirm that it holds pieces, and returns those that it confirms. A node that
    * does not answer confirms none.
-   *
-   * @param located pieces that the node has just listed. A node of an earlier release cannot
-   *     confirm pieces, so for such a node all of these count as confirmed
    */
   CompletableFuture<List<Word>> confirm(Member node, List<Question> located) {
     var words = new ConcurrentLinkedQueue<Word>();
@@ -57,13 +54,7 @@ final class RepairCalls {
                       call(node, RepairHandler.CONFIRM, some.stream().map(Question::line), LONG))
               .thenAccept(lines -> lines.stream().map(Word::parse).forEach(words::add));
     }
-    return done.handle(
-        (all, failed) ->
-            failed != null && isEarlierRelease(failed)
-                ? located.stream()
-                    .map(asked -> new Word(asked.piece().text(), Optional.empty()))
-                    .toList()
-                : List.copyOf(words));
+    return done.handle((all, failed) -> List.copyOf(words));
   }
 
   /**
@@ -105,8 +96,8 @@ final class RepairCalls {
 
   /**
    * Whether a failed call is taken to mean that the node runs an earlier release, which has no
-   * handler for the path. Any other refusal, as by a busy node, confirms nothing. A cluster with
-   * such a node has no layout, so with a layout this is never assumed.
+   * handler for the path. A cluster with such a node has no layout, so with a layout this is never
+   * assumed.
    */
   private boolean isEarlierRelease(Throwable failed) {
     return PeerServer.saysNoHandler(failed) && view.map().layouts().isEmpty();

@@ -270,8 +270,9 @@ final class LayoutRepairTest {
     assertEquals(Set.of(new Slot(blob.copy(0), second.member.nodeId())), cluster.held(blob.id));
   }
 
+  /** A node that is starting answers in the same way. */
   @Test
-  void withoutALayoutAnEarlierReleaseConfirmsByWhatItHolds() {
+  void nodeWithoutAHandlerConfirmsNothing() {
     cluster.layout = Optional.empty();
     var blob = cluster.repair.store(LENGTH, true);
     var surplus =
@@ -280,7 +281,7 @@ final class LayoutRepairTest {
     blob.put(surplus.disk, blob.copy(0));
     cluster.repair.settle();
 
-    cluster.repair.assertInPlace(blob);
+    assertTrue(cluster.held(blob.id).contains(new Slot(blob.copy(0), surplus.member.nodeId())));
   }
 
   @Test
