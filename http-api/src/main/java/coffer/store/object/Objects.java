@@ -98,12 +98,6 @@ public interface Objects {
   /** Like {@link #find}, but returns only the metadata, without parts: there may be 10,000. */
   CompletionStage<Optional<ObjectInfo>> info(Bucket bucket, String key, Optional<String> versionId);
 
-  /** Like {@link #info}, with the parts, where objects have any. */
-  default CompletionStage<Optional<ObjectInfo>> infoWithParts(
-      Bucket bucket, String key, Optional<String> versionId) {
-    return info(bucket, key, versionId);
-  }
-
   /**
    * A part with its place in the object.
    *

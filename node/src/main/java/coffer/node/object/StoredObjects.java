@@ -201,17 +201,6 @@ public final class StoredObjects implements Objects {
   }
 
   @Override
-  public CompletionStage<Optional<ObjectInfo>> infoWithParts(
-      Bucket bucket, String key, Optional<String> versionId) {
-    return find(bucket, key, versionId)
-        .thenCompose(
-            found ->
-                found.isEmpty()
-                    ? CompletableFuture.completedFuture(Optional.empty())
-                    : found.get().withParts().thenApply(object -> Optional.of(object.info())));
-  }
-
-  @Override
   public void onExpiry(Consumer<Expiry> listener) {
     index.expiries().add(listener);
   }

@@ -143,9 +143,23 @@ final class InventoryRows {
     return fields.contains(InventoryField.IsMultipartUploaded)
             && listed.encryption().algorithm() != SseAlgorithm.AES256
         ? objects
-            .infoWithParts(bucket, listed.key(), versionId)
-            .handle((found, failure) -> failure == null ? found.orElse(listed) : listed)
+            .find(bucket, listed.key(), versionId)
+            .thenCompose(
+                found ->
+                    found
+                        .filter(object -> object.partCount() > 0)
+                        .map(InventoryRows::withLastPart)
+                        .orElseGet(() -> CompletableFuture.completedFuture(listed)))
+            .exceptionally(_ -> listed)
         : CompletableFuture.completedFuture(listed);
+  }
+
+  /** One part is enough, and the last one has come with the object's row. */
+  private static CompletionStage<ObjectInfo> withLastPart(Objects.Handle object) {
+    var info = object.info();
+    return object
+        .part(object.partCount() - 1)
+        .thenApply(last -> info.withChecksums(info.checksum(), List.of(last.info())));
   }
 
   private void start(StringBuilder text, String key) {

@@ -63,6 +63,7 @@ final class InventoryRunTest {
   private final Set<File> noted = new CopyOnWriteArraySet<>();
   @TempDir Path crashes;
   private int pagesWhileLeading = Integer.MAX_VALUE;
+  private ObjectEncryption encryption = ObjectEncryption.SSE_S3;
 
   @AfterAll
   static void stop() {
@@ -76,14 +77,18 @@ final class InventoryRunTest {
   }
 
   private void order(String frequency) {
+    order(frequency, "");
+  }
+
+  private void order(String frequency, String fields) {
     var xml =
         """
         <InventoryConfiguration><Id>all</Id><IsEnabled>true</IsEnabled><Destination>
         <S3BucketDestination><Bucket>arn:aws:s3:::reports</Bucket><Format>CSV</Format>
         </S3BucketDestination></Destination><Schedule><Frequency>%s</Frequency></Schedule>
-        <IncludedObjectVersions>Current</IncludedObjectVersions></InventoryConfiguration>
+        <IncludedObjectVersions>Current</IncludedObjectVersions>%s</InventoryConfiguration>
         """
-            .formatted(frequency);
+            .formatted(frequency, fields);
     var all = List.of(InventoryConfiguration.read(xml.getBytes(UTF_8)));
     buckets.put(
         Samples.bucket("source")
@@ -118,7 +123,7 @@ final class InventoryRunTest {
     return stored.keySet().stream().filter(key -> key.endsWith("manifest.json")).toList();
   }
 
-  private void assertWhole(int files) throws IOException {
+  private List<String> rows(int files) throws IOException {
     assertEquals(1, manifests().size());
     var named = new ObjectMapper().readTree(stored.get(manifests().getFirst())).get("files");
     var rows = new ArrayList<String>();
@@ -127,7 +132,11 @@ final class InventoryRunTest {
       rows.addAll(new String(new GZIPInputStream(bytes).readAllBytes(), UTF_8).lines().toList());
     }
     assertEquals(files, named.size());
-    assertEquals(KEYS.stream().map(key -> "\"source\",\"" + key + "\"").toList(), rows);
+    return rows;
+  }
+
+  private void assertWhole(int files) throws IOException {
+    assertEquals(KEYS.stream().map(key -> "\"source\",\"" + key + "\"").toList(), rows(files));
     assertEquals(List.of(), ring.scan("progress/"));
   }
 
@@ -151,6 +160,16 @@ final class InventoryRunTest {
     order("Weekly");
     run(SMALL, Samples.NOW.plusSeconds(3600));
     assertWhole(4);
+  }
+
+  @Test
+  void partsAreFoundWhereTheEtagDoesNotShowThem() throws IOException {
+    encryption = ObjectEncryption.kms(FakeKeys.KEY_ARN, false);
+    order("Daily", "<OptionalFields><Field>IsMultipartUploaded</Field></OptionalFields>");
+    run(SMALL, Samples.NOW);
+    assertEquals(
+        List.of("\"source\",\"10000\",\"true\"", "\"source\",\"10001\",\"false\""),
+        rows(4).subList(0, 2));
   }
 
   @Test
@@ -209,6 +228,7 @@ final class InventoryRunTest {
             (proxy, method, arguments) ->
                 switch (method.getName()) {
                   case "list" -> completedFuture(list((Objects.ListQuery) arguments[0]));
+                  case "find" -> completedFuture(Optional.of(handle((String) arguments[1])));
                   case "put" -> put((Objects.Put) arguments[0]);
                   case "info" ->
                       completedFuture(
@@ -216,6 +236,23 @@ final class InventoryRunTest {
                               .map(bytes -> info((String) arguments[1], bytes.length)));
                   default -> throw new UnsupportedOperationException(method.getName());
                 });
+  }
+
+  /** The first key has 10,000 parts, which cannot be listed. */
+  private Object handle(String key) {
+    return Proxy.newProxyInstance(
+        Objects.class.getClassLoader(),
+        new Class<?>[] {Objects.Handle.class},
+        (proxy, method, arguments) ->
+            switch (method.getName()) {
+              case "info" -> info(key, 1);
+              case "partCount" -> key.equals(KEYS.getFirst()) ? 10_000 : 0;
+              case "part" ->
+                  completedFuture(
+                      new Objects.PlacedPart(
+                          0, new ObjectInfo.PartInfo(10_000, 1, Optional.empty())));
+              default -> throw new UnsupportedOperationException(method.getName());
+            });
   }
 
   private Objects.Listing list(Objects.ListQuery query) {
@@ -243,15 +280,8 @@ final class InventoryRunTest {
             });
   }
 
-  private static ObjectInfo info(String key, long size) {
+  private ObjectInfo info(String key, long size) {
     return new ObjectInfo(
-        key,
-        size,
-        "e",
-        Samples.NOW,
-        Map.of(),
-        ObjectEncryption.SSE_S3,
-        Optional.empty(),
-        List.of());
+        key, size, "e", Samples.NOW, Map.of(), encryption, Optional.empty(), List.of());
   }
 }
