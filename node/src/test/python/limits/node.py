@@ -110,8 +110,9 @@ def senders(count, send, again):
 
     def run(pipe):
         CONNECTION.close()
-        # Signing megabytes must not take the CPU from the node or the neighbour.
-        os.nice(19 if again else 0)
+        if again:
+            # A real sender has a machine of its own. One that is only nice still keeps the CPU for a whole time slice.
+            os.sched_setscheduler(0, os.SCHED_IDLE, os.sched_param(0))
         seen = [send().status]
         while again and not ending.is_set():
             seen.append(send().status)

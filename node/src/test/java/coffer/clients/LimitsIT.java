@@ -18,6 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class LimitsIT {
   private static final String SCRIPT = "test_limits.py";
   private static final String SENDERS = "coffer.limits.senders";
+  private static final String MEMORY = "COFFER_MEMORY";
+  private static final String MEMORY_MIN = "768MiB";
 
   @TempDir Path folder;
 
@@ -50,13 +52,18 @@ final class LimitsIT {
   @Tag("slow")
   @EnabledIfSystemProperty(named = SENDERS, matches = "\\d+")
   void anotherAccountStaysFast() throws Exception {
-    run(0, "Latency");
+    // Without the options that tests give their nodes.
+    run(Map.of(MEMORY, MEMORY_MIN, "COFFER_JAVA_OPTS", ""), 0, "Latency");
   }
 
   private String run(int turn, String... classes) throws Exception {
+    return run(Map.of(MEMORY, MEMORY_MIN), turn, classes);
+  }
+
+  private String run(Map<String, String> environment, int turn, String... classes)
+      throws Exception {
     var settings = StartedServer.settingsWithGuest(folder).toString();
-    try (var server =
-        StartedServer.startWith(Map.of("COFFER_MEMORY", "768MiB"), "--config", settings)) {
+    try (var server = StartedServer.startWith(environment, "--config", settings)) {
       var variables =
           Map.of(
               "COFFER_PID",
