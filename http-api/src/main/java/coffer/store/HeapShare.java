@@ -1,5 +1,7 @@
 package coffer.store;
 
+import coffer.cache.Caches;
+
 /**
  * The division of the heap among the buffers of a node. Each kind has a budget of its own, so that
  * none waits for another, and together they fit into the heap when all are full.
@@ -21,9 +23,6 @@ public enum HeapShare {
   REBUILDING(9),
   /** Request bodies that are read whole. */
   BODIES(4);
-
-  /** What a node holds without any transfer: its objects, the Raft logs' caches, Netty's arenas. */
-  static final long RESIDENT_BYTES = 64L << 20;
 
   private final int percent;
 
@@ -53,7 +52,7 @@ public enum HeapShare {
 
   /** The budget in a heap of this size. */
   public long of(long heapBytes) {
-    long rest = heapBytes - ofConnections(heapBytes) - RESIDENT_BYTES;
+    long rest = heapBytes - ofConnections(heapBytes) - Caches.RESIDENT_BYTES;
     return Math.max(rest, heapBytes / 4) * percent / 100;
   }
 }

@@ -2,6 +2,7 @@ package coffer.store;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.cache.Caches;
 import java.util.Arrays;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -12,7 +13,7 @@ class HeapShareTest {
   void fullBudgetsFitIntoTheHeap(long mib) {
     long heap = mib << 20;
     long budgets = Arrays.stream(HeapShare.values()).mapToLong(share -> share.of(heap)).sum();
-    long all = budgets + HeapShare.ofConnections(heap) + HeapShare.RESIDENT_BYTES;
+    long all = budgets + HeapShare.ofConnections(heap) + Caches.RESIDENT_BYTES;
 
     assertTrue(all <= heap, all + " of " + heap);
     assertTrue(all > heap * 0.99, all + " of " + heap);

@@ -11,17 +11,21 @@ public final class Caches {
   /** What the cache itself needs for an entry, and the headers of a small key and value. */
   private static final int ENTRY_BYTES = 160;
 
+  /** What a node holds without any transfer: its objects, the Raft logs' caches, Netty's arenas. */
+  public static final long RESIDENT_BYTES = 64L << 20;
+
   private Caches() {}
 
   /**
    * Begins a cache that takes a share of the heap. It evicts on the threads that use it, so it is
    * within its bound when a call returns, and needs no thread of its own.
    *
-   * @param heapDivisor 64 gives the cache 1/64 of the heap
+   * @param heapDivisor 64 gives the cache 1/64 of what the heap has beyond 64 MiB
    * @param bytes an estimate of the memory that a key and its value keep alive
    */
   public static <K, V> Caffeine<K, V> ofHeap(int heapDivisor, ToLongBiFunction<K, V> bytes) {
-    return ofBytes(Runtime.getRuntime().maxMemory() / heapDivisor, bytes);
+    long heap = Runtime.getRuntime().maxMemory();
+    return ofBytes(Math.max(heap - RESIDENT_BYTES, heap / 2) / heapDivisor, bytes);
   }
 
   /** Like {@link #ofHeap}, with a fixed bound. */

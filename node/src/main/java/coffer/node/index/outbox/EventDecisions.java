@@ -45,9 +45,11 @@ public final class EventDecisions {
   private record Subscribed(
       BucketStamp stamp, Bucket bucket, List<Subscriber> subscribers, long bytes) {}
 
-  private final Cache<String, Subscribed> buckets =
+  /** One for all groups, since a stamp has the id of its bucket. */
+  private static final Cache<String, Subscribed> BUCKETS =
       Caches.<String, Subscribed>ofHeap(HEAP_DIVISOR, (_, subscribed) -> subscribed.bytes())
           .build();
+
   private final TargetRows targets;
   private final Bounds bounds;
   private final QueueAdmission queues;
@@ -178,7 +180,7 @@ public final class EventDecisions {
   }
 
   private Subscribed subscribed(IndexView view, String name, BucketStamp stamp) {
-    var known = buckets.getIfPresent(name);
+    var known = BUCKETS.getIfPresent(name);
     if (known != null && known.stamp().equals(stamp)) {
       return known;
     }
@@ -189,7 +191,7 @@ public final class EventDecisions {
             .mapToLong(kind -> ParsedDocuments.bytes(bucket.document(kind).orElse("")))
             .sum();
     var subscribed = new Subscribed(stamp, outline, Subscriber.of(bucket), outline.bytes() + rules);
-    buckets.put(name, subscribed);
+    BUCKETS.put(name, subscribed);
     return subscribed;
   }
 }
