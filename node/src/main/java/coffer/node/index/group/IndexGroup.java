@@ -30,6 +30,7 @@ import coffer.node.peer.placement.PlacedBlob;
 import coffer.node.runtime.dispatch.SerialExecutor;
 import coffer.store.Failure;
 import coffer.store.StoreException;
+import coffer.store.bucket.Bucket;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -80,6 +81,7 @@ public final class IndexGroup implements GroupReplica {
   /** Reads one long row at a time, so that their buckets cannot take all threads or cores. */
   private final Executor longRowReader = new SerialExecutor();
 
+  private final LongRowWrites longRowWrites;
   private final AtomicInteger writing = new AtomicInteger();
   private final ReadLimiter reads = new ReadLimiter(WAITING_MAX);
   private final AppliedWaits waits;
@@ -115,6 +117,7 @@ public final class IndexGroup implements GroupReplica {
     this.alone = alone;
     var blocking = DispatcherSelector.fromConfig(DISPATCHER);
     reader = system.dispatchers().lookup(blocking);
+    longRowWrites = new LongRowWrites(rows, reader);
     var answers = system.executionContext();
     waits = new AppliedWaits(() -> rows.applied().index(), Timeouts.SHORT::unless, answers);
     if (!alone) {
@@ -259,14 +262,30 @@ public final class IndexGroup implements GroupReplica {
     var counted = answer.whenComplete((reply, failure) -> writing.decrementAndGet());
     var request =
         new Request(id, view -> decide(view, call, deciding), answer, !restoresStore(call));
+    bucketOfEvents(call)
+        .filter(bucket -> hasLongRow(bucket.name()))
+        .ifPresentOrElse(
+            bucket -> longRowWrites.add(bucket, () -> submit(request)), () -> submit(request));
+    return counted;
+  }
+
+  private static Optional<Bucket> bucketOfEvents(IndexCall.Write call) {
+    return switch (call) {
+      case IndexCall.Placed(_, var write) -> bucketOfEvents(write);
+      case IndexCall.Attributed(_, var write) -> bucketOfEvents(write);
+      default -> call.bucketOfEvents();
+    };
+  }
+
+  private CompletionStage<IndexReply> submit(Request request) {
     if (arrivals.add(request)) {
       actor.tell(new Arrived());
     }
     if (closed) {
       // It may have arrived after the actor stopped.
-      answer.completeExceptionally(notLeading());
+      request.answer().completeExceptionally(notLeading());
     }
-    return counted;
+    return request.answer();
   }
 
   private CompletionStage<IndexReply> writeWithFreshKeys(
@@ -439,7 +458,11 @@ public final class IndexGroup implements GroupReplica {
   private boolean readsLongRow(IndexCall.Read call) {
     return call instanceof IndexCall.FindBucket(var name, var known)
         && known.isEmpty()
-        && rows.counters().outlines().filter(all -> all.hasLongRow(name)).isPresent();
+        && hasLongRow(name);
+  }
+
+  private boolean hasLongRow(String bucket) {
+    return rows.counters().outlines().filter(all -> all.hasLongRow(bucket)).isPresent();
   }
 
   private <R> CompletionStage<R> readAsync(

@@ -1,54 +1,32 @@
 package coffer.node.index.outbox;
 
-import coffer.cache.Caches;
 import coffer.kms.ring.KeyRing;
 import coffer.kms.stage.StageFailure;
 import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexReply;
 import coffer.node.index.decision.Decision;
-import coffer.node.index.row.BucketCodec;
-import coffer.node.index.row.BucketStamp;
 import coffer.node.index.row.EventCodec;
 import coffer.node.index.row.IndexView;
 import coffer.node.index.row.RowChanges;
-import coffer.node.index.row.RowKeys;
-import coffer.policy.ParsedDocuments;
 import coffer.store.Failure;
 import coffer.store.StoreException;
-import coffer.store.bucket.Bucket;
 import coffer.store.event.Bound;
 import coffer.store.event.Event;
-import coffer.store.event.EventDocuments;
 import coffer.store.event.Origin;
 import coffer.store.event.Outboxes;
-import com.github.benmanes.caffeine.cache.Cache;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * The decision of a write together with its events, so that both commit in one log entry or neither
  * does. Rules are those of the stored bucket, whatever the caller knew. Pure but for its caches.
  */
 public final class EventDecisions {
-  private static final int HEAP_DIVISOR = 64;
+
   private static final String DOUBTED_TARGET = "UnconfirmedTarget";
-
-  /**
-   * @param bucket its outline
-   * @param bytes an estimate of its memory
-   */
-  private record Subscribed(
-      BucketStamp stamp, Bucket bucket, List<Subscriber> subscribers, long bytes) {}
-
-  /** One for all groups, since a stamp has the id of its bucket. */
-  private static final Cache<String, Subscribed> BUCKETS =
-      Caches.<String, Subscribed>ofHeap(HEAP_DIVISOR, (_, subscribed) -> subscribed.bytes())
-          .build();
 
   private final TargetRows targets;
   private final Bounds bounds;
@@ -141,10 +119,10 @@ public final class EventDecisions {
         write
             .bucketOfEvents()
             .filter(bucket -> !changes.isEmpty())
-            .flatMap(bucket -> subscribed(view, bucket.name()))
+            .flatMap(bucket -> Subscribed.of(view, bucket.name()))
             .filter(found -> !found.subscribers().isEmpty());
     var change =
-        subscribed.flatMap(found -> Change.of(view, found.bucket(), write, decision, origin, now));
+        subscribed.flatMap(found -> Change.of(view, found.outline(), write, decision, origin, now));
     if (change.isPresent()) {
       for (var subscriber : subscribed.orElseThrow().subscribers()) {
         subscriber.on(
@@ -173,25 +151,5 @@ public final class EventDecisions {
           Map.of(DOUBTED_TARGET, target));
     }
     return bound;
-  }
-
-  private Optional<Subscribed> subscribed(IndexView view, String name) {
-    return view.stamp(name).map(stamp -> subscribed(view, name, stamp));
-  }
-
-  private Subscribed subscribed(IndexView view, String name, BucketStamp stamp) {
-    var known = BUCKETS.getIfPresent(name);
-    if (known != null && known.stamp().equals(stamp)) {
-      return known;
-    }
-    var bucket = BucketCodec.decode(name, view.get(RowKeys.bucket(name)).orElseThrow());
-    var outline = bucket.outline();
-    long rules =
-        Stream.of(EventDocuments.NOTIFICATION, EventDocuments.REPLICATION)
-            .mapToLong(kind -> ParsedDocuments.bytes(bucket.document(kind).orElse("")))
-            .sum();
-    var subscribed = new Subscribed(stamp, outline, Subscriber.of(bucket), outline.bytes() + rules);
-    BUCKETS.put(name, subscribed);
-    return subscribed;
   }
 }

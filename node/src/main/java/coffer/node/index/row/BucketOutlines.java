@@ -6,7 +6,6 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -35,8 +35,8 @@ public final class BucketOutlines {
   @GuardedBy("this")
   private final TreeSet<String> unknown = new TreeSet<>();
 
-  @GuardedBy("this")
-  private final Set<String> withLongRows = new HashSet<>();
+  /** Every write asks for it, so it is read without the lock. */
+  private final Set<String> withLongRows = ConcurrentHashMap.newKeySet();
 
   /** Whether a listing for an account, or for {@link Buckets#ANY_ACCOUNT}, is about an owner. */
   public static boolean selects(String account, String owner) {
@@ -77,7 +77,7 @@ public final class BucketOutlines {
   }
 
   /** Whether it can take milliseconds to read the row of a bucket. */
-  public synchronized boolean hasLongRow(String name) {
+  public boolean hasLongRow(String name) {
     return withLongRows.contains(name);
   }
 
