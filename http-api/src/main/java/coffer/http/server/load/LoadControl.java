@@ -1,5 +1,6 @@
 package coffer.http.server.load;
 
+import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.http.wire.Connection;
 import coffer.http.wire.S3Request;
@@ -21,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
@@ -33,6 +35,7 @@ public final class LoadControl {
   private final LongSupplier nanoTime;
   private final OverloadWatch watch;
   private final Lanes lanes;
+  private final HeapPressure heap;
 
   /**
    * The size of a node.
@@ -51,13 +54,16 @@ public final class LoadControl {
             System::nanoTime,
             threads,
             CompletableFuture.delayedExecutor(Period.SHORTEST.toMillis(), TimeUnit.MILLISECONDS)),
-        () -> ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getCpuLoad());
+        () -> ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getCpuLoad(),
+        HeapPressure.OF_PROCESS);
   }
 
-  LoadControl(Resources node, Lane.Scheduler scheduler, DoubleSupplier cpuLoad) {
+  LoadControl(
+      Resources node, Lane.Scheduler scheduler, DoubleSupplier cpuLoad, HeapPressure.Heap heap) {
     nanoTime = scheduler.nanoTime();
     watch = new OverloadWatch(nanoTime, cpuLoad);
     lanes = Lanes.of(node, scheduler, watch);
+    this.heap = new HeapPressure(heap, nanoTime);
   }
 
   /**
@@ -73,7 +79,10 @@ public final class LoadControl {
     return ticket
         .begin(request)
         .thenCompose(
-            admitted -> operation.apply(ticket.timed(request, nanoTime.getAsLong()), ticket))
+            admitted ->
+                withinHeap(
+                    account,
+                    () -> operation.apply(ticket.timed(request, nanoTime.getAsLong()), ticket)))
         .thenApply(ticket::ending)
         .whenComplete(
             (response, failure) -> {
@@ -81,6 +90,28 @@ public final class LoadControl {
                 ticket.leave();
               }
             });
+  }
+
+  private CompletionStage<S3Response> withinHeap(
+      String account, Supplier<CompletionStage<S3Response>> operation) {
+    if (!heap.isFull()) {
+      return operation.get();
+    }
+    if (!heap.begin(account)) {
+      watch.report(Overload.Cause.MEMORY, true);
+      throw new S3Exception(
+          S3Error.SlowDown,
+          S3Error.SlowDown.message() + " The memory of this node is nearly full.");
+    }
+    return CompletableFuture.completedFuture(operation)
+        .thenCompose(Supplier::get)
+        .whenComplete(
+            (_, failure) -> {
+              if (failure != null) {
+                heap.end(account);
+              }
+            })
+        .thenApply(response -> response.whenSent(() -> heap.end(account)));
   }
 
   /** As {@link Connection#admit}; a refusal is a sign of overload. */

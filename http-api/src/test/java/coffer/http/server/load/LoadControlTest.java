@@ -54,6 +54,7 @@ class LoadControlTest {
   private final Deque<Runnable> ticks = new ArrayDeque<>();
   private final AtomicLong now = new AtomicLong();
   private double cpuLoad = 1;
+  private final FakeHeap heap = new FakeHeap();
   private LoadControl load = withHeap(1 << 30);
 
   @AfterAll
@@ -65,7 +66,23 @@ class LoadControlTest {
     return new LoadControl(
         new LoadControl.Resources(2, bytes, CONNECTIONS),
         new Lane.Scheduler(now::get, Runnable::run, ticks::add),
-        () -> cpuLoad);
+        () -> cpuLoad,
+        heap);
+  }
+
+  private static final class FakeHeap implements HeapPressure.Heap {
+    private double live;
+    private double afterCollection;
+
+    @Override
+    public boolean keepsMoreThan(double part) {
+      return afterCollection > part;
+    }
+
+    @Override
+    public void collect() {
+      afterCollection = live;
+    }
   }
 
   /** A request whose operation ends when the test says so. */
@@ -472,5 +489,38 @@ class LoadControlTest {
             .lines()
             .filter(line -> line.startsWith("coffer_admission_running{"))
             .allMatch(line -> line.matches(".* 0(\\.0)?")));
+  }
+
+  private List<Call> smallPuts(String account, int count) {
+    now.addAndGet(HeapPressure.CHECK_NANOS);
+    return IntStream.range(0, count).mapToObj(_ -> put(account, "b", 1, Map.of())).toList();
+  }
+
+  @Test
+  void fullHeapLeavesEachAccountAFewRequests() {
+    heap.live = heap.afterCollection = 0.95;
+    var calls = smallPuts("a", HeapPressure.REQUESTS_MAX + 1);
+    assertEquals(HeapPressure.REQUESTS_MAX, calls.stream().filter(Call::started).count());
+    assertEquals(S3Error.SlowDown, calls.getLast().refusal().error());
+    assertEquals(Overload.Cause.MEMORY, load.overload().orElseThrow().cause());
+    assertTrue(smallPuts("b", 1).getFirst().started());
+
+    calls.get(0).finish();
+    calls.get(1).result.completeExceptionally(new IllegalStateException());
+    assertEquals(2, smallPuts("a", 3).stream().filter(Call::started).count());
+  }
+
+  @Test
+  void heapThatWasFullLongAgoRefusesNobody() {
+    heap.afterCollection = 0.95;
+    heap.live = 0.3;
+    assertTrue(smallPuts("a", 20).stream().allMatch(Call::started));
+  }
+
+  @Test
+  void heapOfThisProcessIsMeasured() {
+    HeapPressure.OF_PROCESS.collect();
+    assertTrue(HeapPressure.OF_PROCESS.keepsMoreThan(0));
+    assertFalse(HeapPressure.OF_PROCESS.keepsMoreThan(1));
   }
 }
