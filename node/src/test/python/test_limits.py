@@ -3,6 +3,7 @@
 import functools
 import os
 import re
+import time
 import unittest
 from unittest import mock
 
@@ -10,6 +11,7 @@ from effects.requests import Reply
 from limits import check, latency, node, of_iam, of_requests, of_s3, pages
 from limits.check import Count, NoInput, Size, Tested
 from limits.table import TABLE
+from model_walk.api import ROOT, s3
 
 # Larger counts take too long for CI.
 SHORT_COUNT_MAX = 100
@@ -21,11 +23,17 @@ def probes(kind):
             if isinstance(probe, kind) and re.search(only, name)]
 
 
+def begin_alone():
+    node.small_object(ROOT)
+    s3("ListBuckets")
+    time.sleep(node.COMPANY_SECONDS)
+
+
 class Checked(unittest.TestCase):
     maxDiff = None
 
-    def hold(self, chosen):
-        self.assertEqual("", "".join(f"\n{name}: {problem}" for name, probe, limit in chosen for problem in check.problems(probe, limit)))
+    def hold(self, chosen, problems=check.problems):
+        self.assertEqual("", "".join(f"\n{name}: {problem}" for name, probe, limit in chosen for problem in problems(probe, limit)))
 
 
 class Table(Checked):
@@ -50,6 +58,11 @@ class Limits(Checked):
     def test_sizes(self):
         self.hold(probes(Size))
 
+    def test_crowds(self):
+        heavy = [(name, probe, limit) for name, probe, limit in probes(Size) if probe.heavy]
+        begin_alone()
+        self.hold(heavy, check.crowd_problems)
+
     def test_small_counts(self):
         self.hold((name, probe, limit) for name, probe, limit in probes(Count) if limit <= SHORT_COUNT_MAX)
 
@@ -63,9 +76,18 @@ class Limits(Checked):
     def test_long_answers_that_nobody_reads(self):
         """Together they are longer than the heap."""
         send = of_requests.overlong_keys(1_280_000)
-        with node.Neighbour(0.05) as neighbour, node.unread_answers():
+        begin_alone()
+        with node.unpaced_neighbour() as neighbour, node.unread_answers():
             statuses = {send().status for _ in range(26)}
         self.assertEqual(([], {200}), (neighbour.failures, statuses - {503}))
+
+    def test_long_configurations_that_stalled_downloads_hold(self):
+        """Each download keeps its bucket in memory, so only two such buckets can have any."""
+        reads = [of_s3.download_beside_long_rules() for _ in range(3)]
+        with node.Neighbour(0.05) as neighbour, node.unread_answers():
+            statuses = [reads[number]().status for number in [0, 1, 2, 0, 1]]
+        self.assertEqual(([], [200, 200, 503, 200, 200]), (neighbour.failures, statuses))
+        self.assertIn(200, (reads[2]().status for _ in range(30)))
 
 
 class LargeCounts(Checked):
@@ -104,7 +126,7 @@ class TheCheckFinds(Checked):
             self.finds("^1025 takes more than", self.KEY, 1024)
 
     def test_a_failure_in_a_crowd(self):
-        self.finds("One of 8 at once gets 500", Size(lambda size: lambda: Reply(500, "", ""), "", heavy=True), 1)
+        self.assertEqual(["One of 8 at once gets 500"], check.crowd_problems(Size(lambda size: lambda: Reply(500, "", ""), ""), 1))
 
     def test_a_neighbour_that_is_not_served(self):
         self.finds("^Another account gets 404", self.KEY, 1024, neighbour="/absent/key")

@@ -90,8 +90,6 @@ def problems(probe, limit, neighbour=None):
     try:
         with node.Neighbour(0.05, neighbour) as beside:
             found = list((size_problems if isinstance(probe, Size) else count_problems)(probe, limit))
-        if isinstance(probe, Size) and probe.heavy:
-            found += crowd_problems(probe.make(limit - probe.slack), neighbour)
     except (OSError, http.client.HTTPException) as failure:
         CONNECTION.close()
         return [f"The node does not answer: {failure!r}"]
@@ -127,13 +125,14 @@ def answer_problems(size, send, error, seconds_max, not_error=None):
         yield f"{size} takes more than {seconds_max} s of CPU."
 
 
-def crowd_problems(send, neighbour):
+def crowd_problems(probe, limit):
     """Some of the requests may be told to slow down."""
-    with node.senders(AT_ONCE, send, again=False) as statuses, node.Neighbour(0.05, neighbour) as beside:
+    reader = node.unpaced_neighbour()
+    with node.senders(AT_ONCE, probe.make(limit - probe.slack), again=False) as statuses, reader as beside:
         while node.FORK.active_children():
             time.sleep(0.01)
     return ([f"One of {AT_ONCE} at once gets {status}" for status in set(statuses) if status is None or status >= 500 and status != 503]
-            + [f"Beside {AT_ONCE} at once, another account gets {failure}" for failure in beside.failures])
+            + [f"Beside {AT_ONCE} at once, a reader gets {failure}" for failure in beside.failures])
 
 
 def shown(reply):

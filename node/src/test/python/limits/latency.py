@@ -7,8 +7,8 @@ from typing import NamedTuple
 from . import node
 
 TIMES_MAX = 3
-WARMING_SECONDS = 0.5
-SECONDS = 1.5
+WARMING_SECONDS = 1.5
+SECONDS = 3
 PAUSE_SECONDS = 0.002
 
 

@@ -12,9 +12,11 @@ from unittest import mock
 
 from botocore.auth import S3SigV4Auth
 from botocore.awsrequest import AWSRequest
-from model_walk.api import CONNECTION, ENDPOINT, GUEST, REGION, s3
+from model_walk.api import CONNECTION, ENDPOINT, GUEST, REGION, ROOT, s3
 
 CONNECTION.timeout = 120
+# So long after its last request, another account still brings the pace of documents.
+COMPANY_SECONDS = 1
 FORK = multiprocessing.get_context("fork")
 
 
@@ -42,18 +44,19 @@ def cpu_seconds():
 
 
 @functools.cache
-def neighbours_object():
+def small_object(caller):
+    bucket = caller.access_key.lower()
     for operation, members in [("CreateBucket", {}), ("PutObject", {"Key": "small", "Body": b"n" * 4096})]:
-        assert s3.call(operation, {"Bucket": "neighbour", **members}, GUEST).code is None
-    return "/neighbour/small"
+        assert s3.call(operation, {"Bucket": bucket, **members}, caller).code is None
+    return f"/{bucket}/small"
 
 
 class Neighbour(threading.Thread):
     """Another account, which reads a small object during a with block, and once more at its end."""
 
-    def __init__(self, pause, path=None):
+    def __init__(self, pause, path=None, caller=GUEST):
         super().__init__()
-        self.pause, self.path, self.ending = pause, path or neighbours_object(), threading.Event()
+        self.pause, self.path, self.caller, self.ending = pause, path or small_object(caller), caller, threading.Event()
         self.seconds, self.failures = [], []
 
     def __enter__(self):
@@ -73,7 +76,7 @@ class Neighbour(threading.Thread):
 
     def read(self, connection):
         request = AWSRequest("GET", ENDPOINT + self.path)
-        S3SigV4Auth(GUEST, "s3", REGION).add_auth(request)
+        S3SigV4Auth(self.caller, "s3", REGION).add_auth(request)
         began = time.perf_counter()
         try:
             connection.request("GET", self.path, headers=dict(request.headers))
@@ -87,6 +90,11 @@ class Neighbour(threading.Thread):
     @property
     def p99(self):
         return sorted(self.seconds)[len(self.seconds) * 99 // 100]
+
+
+def unpaced_neighbour():
+    """A reader in the senders' own account. Beside another account their documents would be paced, which would spare the node."""
+    return Neighbour(0.05, caller=ROOT)
 
 
 @contextlib.contextmanager

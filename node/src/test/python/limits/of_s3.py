@@ -103,6 +103,15 @@ def lifecycle_bytes(size):
     return lifecycle(filled(size, "<LifecycleConfiguration>", lambda at: LIFECYCLE_RULE.format(at, "p" * 925), "</LifecycleConfiguration>"))
 
 
+def download_beside_long_rules():
+    """The object is longer than the buffers of a socket."""
+    bucket = new_bucket()
+    s3("PutObject", Bucket=bucket, Key="k", Body=b"k" * (8 << 20))
+    rules = "".join(LIFECYCLE_RULE.format(at, "p" * 900) for at in range(1000))
+    succeeded(signed("PUT", f"/{bucket}?lifecycle", f"<LifecycleConfiguration>{rules}</LifecycleConfiguration>"))
+    return signed("GET", f"/{bucket}/k")
+
+
 @functools.cache
 def site():
     """The node itself. Nothing is ever sent, since the buckets stay empty."""

@@ -4,11 +4,13 @@ import coffer.http.auth.Caller;
 import coffer.http.auth.S3Call;
 import coffer.http.auth.admission.Admission;
 import coffer.http.auth.admission.DocumentPace;
+import coffer.http.auth.admission.HeldBuckets;
 import coffer.http.auth.admission.Meter;
 import coffer.http.server.load.LoadControl;
 import coffer.http.wire.S3Response;
 import coffer.kms.stage.RequestScope;
 import coffer.store.bucket.Buckets;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -32,7 +34,22 @@ record AdmittedCalls(
                     load.handle(
                         paced,
                         account,
-                        (admitted, turn) -> operation.apply(limited.with(admitted, turn)))));
+                        (admitted, turn) -> holding(limited.with(admitted, turn), operation))));
+  }
+
+  /** Counts the buckets that a call looks up, until its response has been sent. */
+  private static CompletionStage<S3Response> holding(
+      S3Call call, Function<S3Call, CompletionStage<S3Response>> operation) {
+    var hold = HeldBuckets.OF_NODE.hold();
+    return CompletableFuture.completedFuture(call.with(call.found().andThen(hold::add)))
+        .thenCompose(operation)
+        .thenApply(hold::untilSent)
+        .whenComplete(
+            (_, failure) -> {
+              if (failure != null) {
+                hold.release();
+              }
+            });
   }
 
   /** Without the wait for the node, for work that has a pace of its own. */

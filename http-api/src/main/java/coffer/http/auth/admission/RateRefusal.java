@@ -19,6 +19,9 @@ public final class RateRefusal {
   /** The element that tells it from the SlowDown of a node that is busy. */
   private static final String MARK = "LimitedAccount";
 
+  /** The same, where the caller need not know the account. */
+  private static final String BUCKET_MARK = "LimitedBucket";
+
   private static final long HOLD_MILLIS_MIN = 500;
   private static final long HOLD_MILLIS_MAX = 1000;
 
@@ -34,8 +37,14 @@ public final class RateRefusal {
         S3Error.SlowDown, S3Error.SlowDown.message() + " " + why, Map.of(MARK, account));
   }
 
+  static S3Exception ofBucket(String bucket, String why) {
+    return new S3Exception(
+        S3Error.SlowDown, S3Error.SlowDown.message() + " " + why, Map.of(BUCKET_MARK, bucket));
+  }
+
   public static boolean is(Throwable failure) {
-    return failure instanceof S3Exception refused && refused.details().containsKey(MARK);
+    return failure instanceof S3Exception refused
+        && (refused.details().containsKey(MARK) || refused.details().containsKey(BUCKET_MARK));
   }
 
   /** Answers after a time that differs, so that refused clients do not return together. */

@@ -2,6 +2,7 @@ package coffer.http.s3.access;
 
 import coffer.http.auth.S3Call;
 import coffer.http.auth.SessionTicket;
+import coffer.http.auth.admission.HeldBuckets;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.http.s3.access.GeneralPurposeAccess.Action;
@@ -358,7 +359,8 @@ public final class Access {
   private CompletionStage<Bucket> find(S3Call call, String name) {
     return RequestScope.keep(buckets.find(name))
         .thenApply(
-            found -> {
+            looked -> {
+              var found = looked.map(HeldBuckets.OF_NODE::shared);
               found.ifPresent(call.found());
               return found.orElseThrow(
                   () ->

@@ -1,7 +1,6 @@
 package coffer.http.s3.configuration;
 
-import coffer.cache.AccountShare;
-import coffer.http.error.S3Error;
+import coffer.http.auth.admission.HeldBuckets;
 import coffer.http.error.S3Exception;
 import coffer.http.wire.DocumentThreads;
 import coffer.kms.stage.RequestScope;
@@ -9,7 +8,6 @@ import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketDocument;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -19,29 +17,27 @@ import java.util.function.IntFunction;
 
 /**
  * Where requests get the stored documents of buckets. Long ones are parsed on other threads than
- * those that serve requests. A request that waits for that keeps its bucket in memory, so the
- * waiting buckets of each owner must fit into its {@link AccountShare} of a room. Thread-safe.
+ * those that serve requests. A request that waits for that keeps its bucket in memory, so it counts
+ * among the {@link HeldBuckets}. Thread-safe.
  */
 public final class RuleParsing {
-  private static final int HEAP_DIVISOR = 16;
-
   public static final RuleParsing OF_NODE =
-      new RuleParsing(DocumentThreads::forLength, Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
+      new RuleParsing(DocumentThreads::forLength, HeldBuckets.OF_NODE);
+
+  private record Parsing(BucketDocument<?> document, Bucket bucket) {}
 
   private final IntFunction<Executor> threads;
-  private final long roomBytes;
+  private final HeldBuckets buckets;
 
-  /** By identity, since equal buckets that were read separately each take their memory. */
   @GuardedBy("this")
-  private final IdentityHashMap<Bucket, Map<BucketDocument<?>, CompletableFuture<?>>> waiting =
-      new IdentityHashMap<>();
+  private final Map<Parsing, CompletionStage<?>> waiting = new HashMap<>();
 
   /**
    * @param threads by the length of the document
    */
-  RuleParsing(IntFunction<Executor> threads, long roomBytes) {
+  RuleParsing(IntFunction<Executor> threads, HeldBuckets buckets) {
     this.threads = threads;
-    this.roomBytes = roomBytes;
+    this.buckets = buckets;
   }
 
   /**
@@ -62,53 +58,32 @@ public final class RuleParsing {
   @SuppressWarnings("unchecked") // Only a document's own parser completes its future.
   private synchronized <T> CompletionStage<Optional<T>> queued(
       BucketDocument<T> document, Bucket bucket) {
-    if (!waiting.containsKey(bucket) && !hasRoom(bucket)) {
-      return CompletableFuture.failedFuture(
-          new S3Exception(
-              S3Error.SlowDown,
-              "Too many buckets with long configurations are in use at once. Please reduce your"
-                  + " request rate."));
-    }
-    var documents = waiting.computeIfAbsent(bucket, _ -> new HashMap<>());
-    var known = (CompletionStage<Optional<T>>) documents.get(document);
+    var parsing = new Parsing(document, bucket);
+    var known = (CompletionStage<Optional<T>>) waiting.get(parsing);
     if (known != null) {
       return known;
     }
-    var parsed = new CompletableFuture<Optional<T>>();
-    documents.put(document, parsed);
-    return parsed.completeAsync(
-        () -> parse(document, bucket), threads.apply(document.length(bucket)));
-  }
-
-  /** The first bucket may have any size, so that each can be served. */
-  @GuardedBy("this")
-  private boolean hasRoom(Bucket bucket) {
-    long own = bucket.bytes();
-    long others = 0;
-    for (var other : waiting.keySet()) {
-      if (other.account().equals(bucket.account())) {
-        own += other.bytes();
-      } else {
-        others += other.bytes();
-      }
-    }
-    return waiting.isEmpty() || own <= AccountShare.of(roomBytes, others);
-  }
-
-  private <T> Optional<T> parse(BucketDocument<T> document, Bucket bucket) {
+    var hold = buckets.hold();
     try {
-      return document.parse(bucket);
-    } finally {
-      leave(document, bucket);
+      hold.add(bucket);
+    } catch (S3Exception refused) {
+      return CompletableFuture.failedFuture(refused);
     }
+    var parsed = new CompletableFuture<Optional<T>>();
+    waiting.put(parsing, parsed);
+    return parsed.completeAsync(
+        () -> {
+          try {
+            return document.parse(bucket);
+          } finally {
+            leave(parsing);
+            hold.release();
+          }
+        },
+        threads.apply(document.length(bucket)));
   }
 
-  private synchronized void leave(BucketDocument<?> document, Bucket bucket) {
-    waiting.computeIfPresent(
-        bucket,
-        (_, documents) -> {
-          documents.remove(document);
-          return documents.isEmpty() ? null : documents;
-        });
+  private synchronized void leave(Parsing parsing) {
+    waiting.remove(parsing);
   }
 }

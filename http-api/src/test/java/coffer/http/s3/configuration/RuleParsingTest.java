@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.http.auth.admission.HeldBuckets;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Errors;
 import coffer.http.fakes.Samples;
@@ -20,7 +21,7 @@ final class RuleParsingTest {
   private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
 
   /** One account has room for two long buckets. */
-  private final RuleParsing parsing = new RuleParsing(_ -> waiting::add, 9 * LONG);
+  private final RuleParsing parsing = new RuleParsing(_ -> waiting::add, new HeldBuckets(9 * LONG));
 
   private final BucketDocument<Integer> numbers =
       new BucketDocument<>(Bucket::lifecycle, text -> Integer.parseInt(text.strip()));

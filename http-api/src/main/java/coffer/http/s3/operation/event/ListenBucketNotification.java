@@ -70,8 +70,10 @@ public final class ListenBucketNotification implements S3Operation {
     var query = call.request().query();
     var ping = query.first("ping").map(ListenBucketNotification::interval);
     var account = call.caller().principal().account();
+    // Those who were told of the bucket would keep it in memory.
+    var kept = call.with(_ -> {});
     return listeners
-        .listen(new Listeners.Request(bucket, account, selection(query), now -> permits(call, now)))
+        .listen(new Listeners.Request(bucket, account, selection(query), now -> permits(kept, now)))
         .thenApply(
             entries ->
                 new S3Response(

@@ -46,7 +46,12 @@ public final class Listeners implements AutoCloseable {
    * @param account of the caller
    * @param permitted whether the caller may still listen to the bucket as it is now
    */
-  record Request(Bucket bucket, String account, Selection selection, Predicate<Bucket> permitted) {}
+  record Request(Bucket bucket, String account, Selection selection, Predicate<Bucket> permitted) {
+    /** A listener stays for long, and must not keep the bucket's documents in memory. */
+    Request withOutline() {
+      return new Request(bucket.outline(), account, selection, permitted);
+    }
+  }
 
   /** See {@link Outboxes#follow}. */
   @FunctionalInterface
@@ -83,17 +88,18 @@ public final class Listeners implements AutoCloseable {
           "A node serves at most %d listeners, and %d of one account."
               .formatted(OF_NODE_MAX, OF_ACCOUNT_MAX));
     }
+    var bucket = request.bucket();
+    var kept = request.withOutline();
     return lease
-        .renew(request.bucket())
-        .thenCompose(_ -> feed.of(request.bucket()))
+        .renew(bucket)
+        .thenCompose(_ -> feed.of(bucket))
         .thenApply(
             ofBucket ->
                 Source.<Entry>queue(WAITING_MAX)
                     .watchTermination(Keep.both())
                     .mapMaterializedValue(
                         stream ->
-                            start(
-                                new Listener(request, stream.first()), ofBucket, stream.second())));
+                            start(new Listener(kept, stream.first()), ofBucket, stream.second())));
   }
 
   private boolean hasRoomFor(Request request) {
