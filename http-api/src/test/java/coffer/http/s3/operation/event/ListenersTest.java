@@ -15,6 +15,7 @@ import coffer.store.event.EventDocuments;
 import coffer.store.event.EventType;
 import coffer.store.event.Origin;
 import coffer.store.event.Outboxes;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -122,6 +123,25 @@ final class ListenersTest {
     var keys = listen("a");
     leaseAfter(Duration.ofMinutes(3));
     assertThrows(CompletionException.class, keys::join);
+  }
+
+  @Test
+  void listenerDoesNotKeepTheDocumentsOfItsBucket() {
+    var rules = new WeakReference<>(storeLongRules());
+    var keys = listen("a");
+    buckets.put(buckets.get(BUCKET.name()).withLifecycle(Optional.empty()));
+
+    System.gc();
+    assertTrue(rules.refersTo(null));
+    happens(EventType.PUT, "a");
+    listeners.close();
+    assertEquals(List.of("a"), keys.join());
+  }
+
+  private String storeLongRules() {
+    var rules = " ".repeat(100_000);
+    buckets.put(BUCKET.withLifecycle(Optional.of(rules)));
+    return rules;
   }
 
   @Test
