@@ -58,6 +58,7 @@ final class LongRowWrites {
     return rows.read(view -> Subscribed.of(view, bucket));
   }
 
+  @SuppressWarnings("ReachabilityFenceUsage") // The callback runs however the write ends.
   private static CompletionStage<?> holding(
       Optional<Subscribed> rules, Supplier<CompletionStage<?>> submit) {
     return submit.get().whenComplete((_, _) -> Reference.reachabilityFence(rules));
