@@ -1,5 +1,7 @@
 package coffer.http.server;
 
+import coffer.http.error.S3Error;
+import coffer.http.error.S3Exception;
 import coffer.http.wire.Entity;
 import coffer.kms.stage.Timeouts;
 import java.time.Duration;
@@ -58,11 +60,14 @@ final class IncomingEntity {
         });
   }
 
+  /** A broken connection is an incomplete body, and no error of the node. */
   private Throwable explained(Throwable failure) {
-    return request
-        .getAttribute(OutgoingResponses.KEY)
-        .map(all -> all.explain(failure))
-        .orElse(failure);
+    var cause =
+        request
+            .getAttribute(OutgoingResponses.KEY)
+            .map(all -> all.explain(failure))
+            .orElse(failure);
+    return cause instanceof S3Exception ? cause : new S3Exception(S3Error.IncompleteBody);
   }
 
   /** The body. A stream can be run once; {@code 100 Continue} is sent when it is pulled. */

@@ -9,6 +9,7 @@ import coffer.http.auth.Caller;
 import coffer.http.auth.S3Call;
 import coffer.http.auth.sigv4.PayloadSigning;
 import coffer.http.error.S3Error;
+import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
 import coffer.http.s3.operation.RequestBodies;
 import coffer.http.wire.S3Request;
@@ -158,6 +159,29 @@ class HttpServerTest {
     assertEquals("/b/" + key, request.rawPath());
     assertEquals(Optional.of("b"), request.bucket());
     assertEquals(Optional.of(key), request.key());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"Content-Length: 900000\r\n\r\nabc", "Transfer-Encoding: chunked\r\n\r\n9\r\nabc"})
+  void brokenConnectionIsIncompleteBody(String rest) throws Exception {
+    var failure = new CompletableFuture<Throwable>();
+    handler =
+        request ->
+            request
+                .entity()
+                .collect(900_000)
+                .handle(
+                    (_, failed) -> {
+                      failure.complete(failed);
+                      return S3Response.empty(400);
+                    });
+    try (var client = new RawClient(server.port())) {
+      client.send("POST / HTTP/1.1\r\nHost: s3.test\r\n" + rest);
+      request();
+    }
+    assertEquals(
+        S3Error.IncompleteBody, S3Errors.forClient(failure.get(10, TimeUnit.SECONDS)).error());
   }
 
   @Test

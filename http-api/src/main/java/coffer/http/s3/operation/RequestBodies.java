@@ -217,7 +217,7 @@ public final class RequestBodies {
     return switch (request.entity()) {
       case Entity.Whole(var content) -> new BufferedBody(length, () -> content, digests);
       case Entity.Streamed(var contentLength, var bytes, var runBy) ->
-          streamed(withIncompleteBodyError(bytes), digests, length, call.turn().pace());
+          streamed(bytes, digests, length, call.turn().pace());
     };
   }
 
@@ -263,20 +263,8 @@ public final class RequestBodies {
       case Entity.Whole(var encoded) ->
           new BufferedBody(length, () -> chunks.decodeWhole(encoded), digests);
       case Entity.Streamed(var contentLength, var bytes, var runBy) ->
-          streamed(
-              withIncompleteBodyError(bytes).via(new AwsChunkedDecoder(chunks)),
-              digests,
-              length,
-              call.turn().pace());
+          streamed(bytes.via(new AwsChunkedDecoder(chunks)), digests, length, call.turn().pace());
     };
-  }
-
-  /** Reports a broken connection as an incomplete body. */
-  private static Source<ByteString, ?> withIncompleteBodyError(Source<ByteString, ?> bytes) {
-    return bytes.mapError(
-        Throwable.class,
-        failure ->
-            failure instanceof S3Exception ? failure : new S3Exception(S3Error.IncompleteBody));
   }
 
   private static long decodedLength(S3Request request) {

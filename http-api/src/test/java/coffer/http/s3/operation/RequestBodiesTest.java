@@ -5,13 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.http.auth.S3Call;
 import coffer.http.auth.Uploading;
 import coffer.http.auth.sigv4.PayloadSigning;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.http.wire.Entity;
-import coffer.http.wire.S3Request;
 import coffer.store.checksum.Checksum;
 import coffer.store.checksum.ChecksumAlgorithm;
 import coffer.store.checksum.RunningChecksum;
@@ -392,32 +389,6 @@ class RequestBodiesTest {
     var there = Uploading.whole(new PayloadSigning.Unsigned(), Map.of(), Uploading.latin1(TEXT));
     assertEquals(9, RequestBodies.collect(there, 9).toCompletableFuture().join().length);
     assertThrows(S3Exception.class, () -> RequestBodies.collect(there, 8));
-  }
-
-  @Test
-  void brokenConnectionIsIncompleteBody() throws Exception {
-    var call =
-        Uploading.call(
-            new PayloadSigning.Unsigned(), Map.of(), OptionalLong.of(9), List.of(), materializer);
-    var request = call.request();
-    Source<ByteString, ?> broken = Source.failed(new IllegalStateException("reset"));
-    var cut =
-        new S3Request(
-            request.method(),
-            request.rawPath(),
-            request.rawQuery(),
-            request.query(),
-            request.headers(),
-            request.bucket(),
-            request.key(),
-            request.contentLength(),
-            new Entity.Streamed(broken, materializer),
-            request.remoteAddress(),
-            request.tls(),
-            request.requestId());
-    var body = RequestBodies.open(new S3Call(cut, call.caller(), call.payload()), false);
-    var failed = assertThrows(ExecutionException.class, () -> read(body));
-    assertEquals(S3Error.IncompleteBody, definite(failed).error());
   }
 
   @Test
