@@ -10,6 +10,7 @@ from unittest import mock
 from effects.requests import Reply
 from limits import check, latency, node, of_iam, of_requests, of_s3, pages
 from limits.check import Count, NoInput, Size, Tested
+from limits.inputs import signed
 from limits.table import TABLE
 from model_walk.api import ROOT, s3
 
@@ -82,12 +83,15 @@ class Limits(Checked):
         self.assertEqual(([], {200}), (neighbour.failures, statuses - {503}))
 
     def test_long_configurations_that_stalled_downloads_hold(self):
-        """Each download keeps its bucket in memory, so only two such buckets can have any."""
-        reads = [of_s3.download_beside_long_rules() for _ in range(3)]
+        """The rules of two buckets fit, in any number of revisions, and the owner can still change the third."""
+        first, second, third = (of_s3.bucket_with_long_rules() for _ in range(3))
+        block = "<PublicAccessBlockConfiguration><BlockPublicAcls>false</BlockPublicAcls></PublicAccessBlockConfiguration>"
+        requests = [("GET", f"/{first}/k"), ("GET", f"/{second}/k"), ("PUT", f"/{first}?publicAccessBlock", block),
+                    ("GET", f"/{first}/k"), ("GET", f"/{third}/k"), ("PUT", f"/{third}?publicAccessBlock", block)]
         with node.Neighbour(0.05) as neighbour, node.unread_answers():
-            statuses = [reads[number]().status for number in [0, 1, 2, 0, 1]]
-        self.assertEqual(([], [200, 200, 503, 200, 200]), (neighbour.failures, statuses))
-        self.assertIn(200, (reads[2]().status for _ in range(30)))
+            statuses = [signed(*request)().status for request in requests]
+        self.assertEqual(([], [200, 200, 200, 200, 503, 200]), (neighbour.failures, statuses))
+        self.assertIn(200, (signed("GET", f"/{third}/k")().status for _ in range(30)))
 
 
 class LargeCounts(Checked):

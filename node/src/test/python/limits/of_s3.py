@@ -103,13 +103,13 @@ def lifecycle_bytes(size):
     return lifecycle(filled(size, "<LifecycleConfiguration>", lambda at: LIFECYCLE_RULE.format(at, "p" * 925), "</LifecycleConfiguration>"))
 
 
-def download_beside_long_rules():
-    """The object is longer than the buffers of a socket."""
+def bucket_with_long_rules():
+    """Its object k is longer than the buffers of a socket."""
     bucket = new_bucket()
     s3("PutObject", Bucket=bucket, Key="k", Body=b"k" * (8 << 20))
-    rules = "".join(LIFECYCLE_RULE.format(at, "p" * 900) for at in range(1000))
+    rules = "".join(LIFECYCLE_RULE.format(at, bucket.ljust(900, "p")) for at in range(1000))
     succeeded(signed("PUT", f"/{bucket}?lifecycle", f"<LifecycleConfiguration>{rules}</LifecycleConfiguration>"))
-    return signed("GET", f"/{bucket}/k")
+    return bucket
 
 
 @functools.cache

@@ -9,7 +9,9 @@ import coffer.http.auth.admission.Meter;
 import coffer.http.server.load.LoadControl;
 import coffer.http.wire.S3Response;
 import coffer.kms.stage.RequestScope;
+import coffer.metrics.Metrics;
 import coffer.store.bucket.Buckets;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -21,6 +23,19 @@ import java.util.function.Function;
  */
 record AdmittedCalls(
     Admission admission, Buckets buckets, DocumentPace documents, LoadControl load) {
+  void register(Metrics metrics) {
+    metrics.counter(
+        "coffer_memory_refusals_total",
+        "Requests refused because their account has used its share of memory.",
+        "cause",
+        () ->
+            Map.of(
+                "long-configurations",
+                HeldBuckets.refusals(),
+                "long-documents",
+                documents.refusals()));
+  }
+
   CompletionStage<S3Response> handle(
       S3Call call, Function<S3Call, CompletionStage<S3Response>> operation) {
     var account = call.caller().principal().account();
@@ -40,7 +55,7 @@ record AdmittedCalls(
   /** Counts the buckets that a call looks up, until its response has been sent. */
   private static CompletionStage<S3Response> holding(
       S3Call call, Function<S3Call, CompletionStage<S3Response>> operation) {
-    var hold = HeldBuckets.OF_NODE.hold();
+    var hold = HeldBuckets.of(call.request()).hold();
     return CompletableFuture.completedFuture(call.with(call.found().andThen(hold::add)))
         .thenCompose(operation)
         .thenApply(hold::untilSent)

@@ -163,6 +163,7 @@ public final class Gateway {
             .with(shared.admission());
     this.admitted =
         new AdmittedCalls(shared.admission(), parts.buckets(), DocumentPace.ofHeap(), parts.load());
+
     this.environment =
         environment(parts, verifier, parts.buckets(), parts.objects(), parts.uploads());
     this.files =
@@ -317,6 +318,10 @@ public final class Gateway {
       metrics.onCall(call);
       records.onCall(call);
     };
+  }
+
+  public void register(Metrics metrics) {
+    admitted.register(metrics);
   }
 
   /** Handles a request; the stage never fails. */

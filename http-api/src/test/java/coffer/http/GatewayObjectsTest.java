@@ -282,7 +282,7 @@ final class GatewayObjectsTest {
     var release = new CompletableFuture<String>();
     var backlog =
         RuleParsing.OF_NODE.of(
-            new BucketDocument<>(Bucket::cors, _ -> release.join()), asLargeAsTheHeap(crowded));
+            new BucketDocument<>(Bucket::cors, _ -> release.join()), fillingTheRoom(open));
     try {
       for (var request :
           List.of(
@@ -315,14 +315,10 @@ final class GatewayObjectsTest {
     }
   }
 
-  /** Its documents are all the same string. */
-  private static Bucket asLargeAsTheHeap(Bucket bucket) {
-    var text = Optional.of(" ".repeat(16 << 20));
-    var large = bucket;
-    while (large.bytes() < Runtime.getRuntime().maxMemory()) {
-      large = large.withDocument("filler" + large.bytes(), text);
-    }
-    return large;
+  /** Its rules take the whole share of its owner. */
+  private static Bucket fillingTheRoom(Bucket bucket) {
+    int length = Math.toIntExact(Runtime.getRuntime().maxMemory() / 16 / 4);
+    return bucket.withCors(Optional.of(" ".repeat(length)));
   }
 
   private Gateway gateway(boolean asOnAws) {

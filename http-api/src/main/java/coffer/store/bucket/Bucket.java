@@ -3,6 +3,8 @@ package coffer.store.bucket;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * A bucket and its configuration at one version.
@@ -85,6 +87,16 @@ public record Bucket(
   /** The number of characters that an {@link #outline} leaves out. */
   public long documentLength() {
     return configuration.documentLength();
+  }
+
+  /** The texts of its policy, its rules and its other documents. */
+  public Stream<String> texts() {
+    return configuration.texts();
+  }
+
+  /** Returns a copy with each of its {@link #texts} replaced. */
+  public Bucket withTexts(UnaryOperator<String> change) {
+    return with(configuration.withTexts(change));
   }
 
   /** An estimate of its memory, for caches. */

@@ -5,6 +5,8 @@ import coffer.store.StoreException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The configuration of a bucket, which its owner can change.
@@ -63,17 +65,7 @@ public record BucketConfiguration(
 
   /** See {@link Bucket#outline}. */
   BucketConfiguration outline() {
-    var names = new HashMap<>(documents);
-    names.replaceAll((_, _) -> "");
-    return new BucketConfiguration(
-        encryption,
-        policy.map(_ -> ""),
-        lifecycle.map(_ -> ""),
-        versioning,
-        Map.of(),
-        publicAccessBlock,
-        cors.map(_ -> ""),
-        names);
+    return withTexts(_ -> "").withTags(Map.of());
   }
 
   /** See {@link Bucket#documentLength}. */
@@ -87,6 +79,26 @@ public record BucketConfiguration(
       length += tag.getKey().length() + tag.getValue().length();
     }
     return length;
+  }
+
+  /** See {@link Bucket#texts}. */
+  Stream<String> texts() {
+    return Stream.concat(
+        Stream.of(policy, lifecycle, cors).flatMap(Optional::stream), documents.values().stream());
+  }
+
+  BucketConfiguration withTexts(UnaryOperator<String> change) {
+    var changed = new HashMap<>(documents);
+    changed.replaceAll((_, text) -> change.apply(text));
+    return new BucketConfiguration(
+        encryption,
+        policy.map(change),
+        lifecycle.map(change),
+        versioning,
+        tags,
+        publicAccessBlock,
+        cors.map(change),
+        changed);
   }
 
   /** Whether new objects are never erasure-coded. */

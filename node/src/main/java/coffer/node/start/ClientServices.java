@@ -302,6 +302,7 @@ final class ClientServices {
                 fileSystems(),
                 load,
                 jobs));
+    gateway.register(metrics);
     gateway.serveAdminApi();
     new JobRoutes(jobs, base.time().dates()).addTo(admin);
     if (!readOnly) {

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
@@ -50,6 +51,7 @@ public final class DocumentPace {
   private record Last(String account, long since) {}
 
   private volatile Last last;
+  private final LongAdder refused = new LongAdder();
 
   DocumentPace(long heapBytes, LongSupplier nanoTime, LongFunction<Executor> afterNanos) {
     this.bytesPerSecond = (double) heapBytes / HEAP_DIVISOR;
@@ -87,6 +89,7 @@ public final class DocumentPace {
     long wait = take(account, declared);
     if (wait > WAIT_NANOS_MAX) {
       take(account, -declared);
+      refused.increment();
       return CompletableFuture.failedStage(
           RateRefusal.of(account, "This account sends long XML documents faster than its share."));
     }
@@ -104,6 +107,10 @@ public final class DocumentPace {
               }
               return response;
             });
+  }
+
+  public long refusals() {
+    return refused.sum();
   }
 
   /** The documents of an object, such as its tags, are short. */

@@ -1,6 +1,7 @@
 package coffer.http.auth.admission;
 
 import coffer.cache.AccountShare;
+import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
 import coffer.store.bucket.Bucket;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
@@ -8,27 +9,38 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
- * The memory of the buckets with long configurations that requests are using. A request keeps its
- * bucket for as long as its client takes, and a configuration can have megabytes. The buckets of
- * each owner must fit into its {@link AccountShare} of a room. Thread-safe.
+ * The memory of the long documents of the buckets that requests are using. A request keeps its
+ * bucket for as long as its client takes, and a bucket can have megabytes of rules. Equal documents
+ * of an owner count once, and together they must fit into its {@link AccountShare} of a room.
+ * Thread-safe.
  */
 public final class HeldBuckets {
-  /** A shorter configuration is small beside what a connection holds. */
-  private static final int LENGTH_MIN = 8 * 1024;
+  /** A shorter document is small beside what a connection holds. */
+  private static final int LENGTH_MIN = 4 * 1024;
 
-  private static final int HEAP_DIVISOR = 16;
+  private static final long ROOM_BYTES = Runtime.getRuntime().maxMemory() / 16;
 
-  public static final HeldBuckets OF_NODE =
-      new HeldBuckets(Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
+  public static final HeldBuckets OF_NODE = new HeldBuckets(ROOM_BYTES);
 
-  private record Held(Bucket bucket, int requests) {}
+  /** A room apart, so that no reader of objects can keep an owner from closing a bucket. */
+  private static final HeldBuckets OF_CONFIGURATIONS = new HeldBuckets(ROOM_BYTES);
+
+  private record Document(String owner, String text) {
+    long bytes() {
+      return 2L * text.length();
+    }
+  }
+
+  private record Held(String text, int requests) {}
 
   private final long roomBytes;
+  private final LongAdder refused = new LongAdder();
 
   @GuardedBy("this")
-  private final Map<Bucket, Held> held = new HashMap<>();
+  private final Map<Document, Held> held = new HashMap<>();
 
   @GuardedBy("this")
   private final Map<String, Long> bytesByOwner = new HashMap<>();
@@ -40,32 +52,43 @@ public final class HeldBuckets {
     this.roomBytes = roomBytes;
   }
 
+  /** The room of this node in which a request counts. */
+  public static HeldBuckets of(S3Request request) {
+    return request.key().isPresent() || request.method().equals("POST")
+        ? OF_NODE
+        : OF_CONFIGURATIONS;
+  }
+
+  /** The number of requests for which this node had no room. */
+  public static long refusals() {
+    return OF_NODE.refused.sum() + OF_CONFIGURATIONS.refused.sum();
+  }
+
   /** The buckets of one request. */
   public final class Hold {
     @GuardedBy("this")
-    private final List<Bucket> buckets = new ArrayList<>();
+    private final List<Document> documents = new ArrayList<>();
 
     @GuardedBy("this")
     private boolean released;
 
-    /** Fails with SlowDown if the bucket is not held yet, and its owner has no room for it. */
+    /** Fails with SlowDown if the bucket's owner has no room for its documents. */
     public synchronized void add(Bucket bucket) {
       if (!released && bucket.documentLength() >= LENGTH_MIN) {
-        take(bucket);
-        buckets.add(bucket);
+        documents.addAll(take(bucket));
       }
     }
 
     /** Returns the response, with whose end the hold is released. */
     public synchronized S3Response untilSent(S3Response response) {
-      released = buckets.isEmpty();
+      released = documents.isEmpty();
       return released ? response : response.whenSent(this::release);
     }
 
     public synchronized void release() {
       released = true;
-      buckets.forEach(HeldBuckets.this::giveBack);
-      buckets.clear();
+      documents.forEach(HeldBuckets.this::giveBack);
+      documents.clear();
     }
   }
 
@@ -73,44 +96,63 @@ public final class HeldBuckets {
     return new Hold();
   }
 
-  /** The equal bucket that is held, if there is one. A lookup may have made a copy of its own. */
+  /** The bucket with the documents that are held, in place of the copies that its lookup made. */
   public Bucket shared(Bucket bucket) {
-    if (bucket.documentLength() < LENGTH_MIN) {
-      return bucket;
-    }
-    synchronized (this) {
-      var known = held.get(bucket);
-      return known == null ? bucket : known.bucket();
-    }
+    return bucket.documentLength() < LENGTH_MIN
+        ? bucket
+        : bucket.withTexts(text -> shared(new Document(bucket.account(), text)));
   }
 
-  /**
-   * An owner's first bucket may exceed its share while the room is not full, so that each can be
-   * served.
-   */
-  private synchronized void take(Bucket bucket) {
-    if (!held.containsKey(bucket)) {
-      long own = bytesByOwner.getOrDefault(bucket.account(), 0L);
-      if (own == 0
-          ? bytes >= roomBytes
-          : own + bucket.bytes() > AccountShare.of(roomBytes, bytes - own)) {
+  private synchronized String shared(Document document) {
+    var known = held.get(document);
+    return known == null ? document.text() : known.text();
+  }
+
+  private synchronized List<Document> take(Bucket bucket) {
+    var owner = bucket.account();
+    var documents =
+        bucket
+            .texts()
+            .filter(text -> text.length() >= LENGTH_MIN)
+            .distinct()
+            .map(text -> new Document(owner, text))
+            .toList();
+    long more = 0;
+    for (var document : documents) {
+      more += held.containsKey(document) ? 0 : document.bytes();
+    }
+    if (more > 0) {
+      if (!hasRoom(owner, more)) {
+        refused.increment();
         throw RateRefusal.ofBucket(
-            bucket.name(), "Too many buckets with long configurations are in use at once.");
+            bucket.name(), "Too many long configurations of buckets are in use at once.");
       }
-      count(bucket.account(), bucket.bytes());
+      count(owner, more);
     }
-    held.merge(
-        bucket, new Held(bucket, 1), (known, _) -> new Held(known.bucket(), known.requests() + 1));
+    for (var document : documents) {
+      held.merge(
+          document,
+          new Held(document.text(), 1),
+          (known, _) -> new Held(known.text(), known.requests() + 1));
+    }
+    return documents;
   }
 
-  private synchronized void giveBack(Bucket bucket) {
+  /** An owner's first bucket may exceed its share, so that each can be served. */
+  @GuardedBy("this")
+  private boolean hasRoom(String owner, long more) {
+    long own = bytesByOwner.getOrDefault(owner, 0L);
+    return own == 0 ? bytes < roomBytes : own + more <= AccountShare.of(roomBytes, bytes - own);
+  }
+
+  private synchronized void giveBack(Document document) {
     var left =
         held.computeIfPresent(
-            bucket,
+            document,
             (_, known) ->
-                known.requests() == 1 ? null : new Held(known.bucket(), known.requests() - 1));
+                known.requests() == 1 ? null : new Held(known.text(), known.requests() - 1));
     if (left == null) {
-      count(bucket.account(), -bucket.bytes());
+      count(document.owner(), -document.bytes());
     }
   }
 

@@ -360,7 +360,7 @@ public final class Access {
     return RequestScope.keep(buckets.find(name))
         .thenApply(
             looked -> {
-              var found = looked.map(HeldBuckets.OF_NODE::shared);
+              var found = looked.map(HeldBuckets.of(call.request())::shared);
               found.ifPresent(call.found());
               return found.orElseThrow(
                   () ->

@@ -135,6 +135,7 @@ class DocumentPaceTest {
     delete("a", 3 * SHARE);
     var refused = assertThrows(CompletionException.class, () -> delete("a", 8 * SHARE));
     assertTrue(RateRefusal.is(refused.getCause()));
+    assertEquals(1, pace.refusals());
 
     now.addAndGet(Duration.ofSeconds(2).toNanos());
     read("other");

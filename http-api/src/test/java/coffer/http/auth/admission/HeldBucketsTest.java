@@ -20,7 +20,7 @@ class HeldBucketsTest {
   private final HeldBuckets room = new HeldBuckets(9 * LONG);
 
   private static Bucket bucket(String account, String name, int length) {
-    var of = Samples.bucket(name).withLifecycle(Optional.of(" ".repeat(length)));
+    var of = Samples.bucket(name).withLifecycle(Optional.of(name + " ".repeat(length)));
     return new Bucket(
         of.name(),
         of.kind(),
@@ -34,6 +34,10 @@ class HeldBucketsTest {
         of.version());
   }
 
+  private static String rules(Bucket bucket) {
+    return bucket.lifecycle().orElseThrow();
+  }
+
   private HeldBuckets.Hold hold(Bucket bucket) {
     var hold = room.hold();
     hold.add(bucket);
@@ -45,11 +49,11 @@ class HeldBucketsTest {
   }
 
   @Test
-  void copiesOfABucketCountOnceUntilTheLastIsReleased() {
+  void rulesCountOnceForAllRevisionsUntilTheLastIsReleased() {
     var first = bucket("a", "one", LONG);
-    var holds = List.of(hold(first), hold(bucket("a", "one", LONG)));
+    var holds = List.of(hold(first), hold(bucket("a", "one", LONG).withPolicy(Optional.of("{}"))));
     hold(bucket("a", "two", LONG));
-    assertSame(first, room.shared(bucket("a", "one", LONG)));
+    assertSame(rules(first), rules(room.shared(bucket("a", "one", LONG))));
 
     holds.getFirst().release();
     holds.getFirst().release();
@@ -57,7 +61,7 @@ class HeldBucketsTest {
 
     holds.getLast().release();
     hold(bucket("a", "three", LONG));
-    assertNotSame(first, room.shared(bucket("a", "one", LONG)));
+    assertNotSame(rules(first), rules(room.shared(bucket("a", "one", LONG))));
   }
 
   @Test
@@ -67,7 +71,7 @@ class HeldBucketsTest {
     hold(bucket("b", "three", 2 * LONG));
     assertRefused(bucket("c", "four", LONG));
 
-    hold(bucket("c", "short", 8000));
+    hold(bucket("c", "short", 4000));
   }
 
   @Test
