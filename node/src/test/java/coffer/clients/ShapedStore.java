@@ -19,6 +19,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.sqs.SqsClient;
 
 /**
  * A store of one shape with default settings, on given drives. Each node has a host folder of its
@@ -77,7 +80,24 @@ final class ShapedStore implements AutoCloseable {
       var token = tokenOption(0);
       JoinedNodes.together(allNodes().subList(1, shape.nodes), node -> start(node, token));
     }
+    if (shape.isUpgraded()) {
+      stopRefusingWrites();
+    }
     awaitHealth();
+  }
+
+  /** The saved queue refuses writes once its events are four days old, which is no fault. */
+  private void stopRefusingWrites() throws IOException {
+    try (var sqs =
+        SqsClient.builder()
+            .endpointOverride(server().endpoint())
+            .region(Region.of(StartedServer.REGION))
+            .credentialsProvider(StaticCredentialsProvider.create(credentials()))
+            .build()) {
+      var url = sqs.getQueueUrl(queue -> queue.queueName("events")).queueUrl();
+      sqs.setQueueAttributes(
+          queue -> queue.queueUrl(url).attributesWithStrings(Map.of("CofferWhenFull", "drop")));
+    }
   }
 
   List<Integer> allNodes() {
