@@ -18,6 +18,7 @@ import coffer.http.kms.KmsEndpoint;
 import coffer.http.observe.audit.AuditRecords;
 import coffer.http.observe.trail.TrailEndpoint;
 import coffer.http.wire.Addressing;
+import coffer.http.wire.OtherApi;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
 import coffer.iam.IamException;
@@ -78,37 +79,43 @@ final class AccountServices {
   @Nullable CompletionStage<S3Response> handle(S3Request request) {
     if (Addressing.isOfNode(request)) {
       if (request.rawPath().startsWith("/-/console")) {
-        request.facts().operation("Console");
+        request.facts().operation(OtherApi.CONSOLE.label());
         return console().handle(request);
       }
       if (request.rawPath().startsWith("/-/admin/")) {
         return responses.respond(
-            "Admin",
+            OtherApi.ADMIN.label(),
             request,
             () -> admin.handle(request),
             of -> AdminEndpoint.refusal(request, of));
       }
       if (request.rawPath().startsWith(SignOnEndpoint.PATH)) {
         return responses.respond(
-            "STS",
+            OtherApi.STS.label(),
             request,
             () -> signOn.orElseThrow(SignOnEndpoint::absent).handle(request),
             of -> stsRefusal(request, of));
       }
     }
     if (Addressing.isOfNode(request) || MinioPaths.isProbe(request)) {
-      request.facts().operation("Health");
+      request.facts().operation(OtherApi.HEALTH.label());
       return health.handle(request);
     }
     var target = request.headers().first("x-amz-target");
     boolean service = request.bucket().isEmpty() && request.method().equals("POST");
     if (service && target.filter(TrailEndpoint::isTarget).isPresent()) {
       return responses.respond(
-          "CloudTrail", request, () -> trail.handle(request, target.get()), TrailEndpoint::refusal);
+          OtherApi.CLOUDTRAIL.label(),
+          request,
+          () -> trail.handle(request, target.get()),
+          TrailEndpoint::refusal);
     }
     if (service && target.isPresent()) {
       return responses.respond(
-          "KMS", request, () -> kms.handle(request, target.get()), KmsEndpoint::refusal);
+          OtherApi.KMS.label(),
+          request,
+          () -> kms.handle(request, target.get()),
+          KmsEndpoint::refusal);
     }
     if (service || request.bucket().isEmpty() && StsForm.isIn(request)) {
       return responses.respond(
@@ -125,7 +132,7 @@ final class AccountServices {
     if (!ConsoleRedirect.appliesTo(request)) {
       return null;
     }
-    request.facts().operation("Console");
+    request.facts().operation(OtherApi.CONSOLE.label());
     return CompletableFuture.completedFuture(ConsoleRedirect.response());
   }
 

@@ -10,9 +10,7 @@ import coffer.http.wire.S3Response;
 import coffer.kms.stage.RequestScope;
 import coffer.metrics.Metrics;
 import coffer.store.bucket.BucketNames;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -21,7 +19,7 @@ import java.util.function.Supplier;
  * The responses of all handlers: failures become error responses, and each response is counted
  * under its operation.
  */
-record CountedResponses(Metrics metrics, Clock clock) {
+record CountedResponses(Metrics metrics) {
   /** Converts a failure to a response. */
   interface ErrorMapper {
     S3Response of(Throwable failure);
@@ -42,7 +40,7 @@ record CountedResponses(Metrics metrics, Clock clock) {
       Supplier<CompletionStage<S3Response>> handler,
       ErrorMapper refusals) {
     request.facts().operation(operation);
-    var start = clock.instant();
+    long start = System.nanoTime();
     CompletionStage<S3Response> answer;
     try {
       answer = RequestScope.keep(handler.get());
@@ -76,8 +74,8 @@ record CountedResponses(Metrics metrics, Clock clock) {
   }
 
   private S3Response counted(
-      String operation, S3Request request, Instant start, S3Response response) {
-    var duration = Duration.between(start, clock.instant());
+      String operation, S3Request request, long startNanos, S3Response response) {
+    var duration = Duration.ofNanos(System.nanoTime() - startNanos);
     metrics.countRequest(operation, response.status(), duration);
     metrics.timeRequest(operation, request.contentLength().orElse(0), duration);
     request

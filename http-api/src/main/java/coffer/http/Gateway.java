@@ -39,6 +39,7 @@ import coffer.http.s3.website.Websites;
 import coffer.http.server.load.LoadControl;
 import coffer.http.sqs.SqsEndpoint;
 import coffer.http.wire.Headers;
+import coffer.http.wire.OtherApi;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
 import coffer.kms.key.KmsCallListener;
@@ -190,7 +191,7 @@ public final class Gateway {
                     authentication.withoutVersion4(call),
                     router.route(call.request(), "s3").handler()::handle));
     var audit = new AuditRecords(shared.audit(), shared.clock(), region);
-    this.responses = new CountedResponses(shared.metrics(), shared.clock());
+    this.responses = new CountedResponses(shared.metrics());
     this.services = new AccountServices(shared, authentication, audit, responses);
     this.operations = new AuditedOperations(parts.buckets(), audit);
     this.sqs = new SqsEndpoint(authentication, audit, parts.queues(), region, shared.clock());
@@ -329,7 +330,10 @@ public final class Gateway {
     var request = received.with(dependencies.services().strictness());
     if (SqsEndpoint.isIn(request)) {
       return responses.respond(
-          "SQS", request, () -> sqs.handle(request), of -> SqsEndpoint.refusal(request, of));
+          OtherApi.SQS.label(),
+          request,
+          () -> sqs.handle(request),
+          of -> SqsEndpoint.refusal(request, of));
     }
     if (MinioPaths.isAdminCall(request)) {
       return responses.respond(

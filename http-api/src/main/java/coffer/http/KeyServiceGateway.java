@@ -65,7 +65,7 @@ public final class KeyServiceGateway {
   public KeyServiceGateway(Dependencies parts) {
     this.parts = parts;
     strictness = parts.strictness();
-    responses = new CountedResponses(parts.metrics(), parts.clock());
+    responses = new CountedResponses(parts.metrics());
     services =
         new AccountServices(
             parts,

@@ -7,7 +7,6 @@ import coffer.http.wire.Addressing;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
 import coffer.metrics.Metrics;
-import java.time.Clock;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -23,10 +22,9 @@ public final class ReadOnlyGate {
   private final Function<S3Request, CompletionStage<S3Response>> handler;
   private final CountedResponses responses;
 
-  public ReadOnlyGate(
-      Function<S3Request, CompletionStage<S3Response>> handler, Metrics metrics, Clock clock) {
+  public ReadOnlyGate(Function<S3Request, CompletionStage<S3Response>> handler, Metrics metrics) {
     this.handler = handler;
-    this.responses = new CountedResponses(metrics, clock);
+    this.responses = new CountedResponses(metrics);
   }
 
   /** Handles a request; the stage never fails. */

@@ -13,7 +13,6 @@ import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
 import coffer.kms.stage.RequestScope;
 import coffer.metrics.Metrics;
-import java.time.Clock;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -62,11 +61,10 @@ public final class RevocationGate {
       Function<S3Request, CompletionStage<S3Response>> handler,
       Keys keys,
       Metrics metrics,
-      Clock clock,
       Executor threads) {
     this.handler = handler;
     this.keys = keys;
-    this.responses = new CountedResponses(metrics, clock);
+    this.responses = new CountedResponses(metrics);
     this.threads = threads;
   }
 

@@ -7,7 +7,6 @@ import coffer.http.fakes.Samples;
 import coffer.http.iam.SignOnEndpoint;
 import coffer.http.wire.S3Response;
 import coffer.metrics.Metrics;
-import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +26,6 @@ final class RevocationGateTest {
           _ -> CompletableFuture.completedStage(S3Response.empty(200)),
           new Keys(),
           new Metrics(),
-          Clock.systemUTC(),
           Runnable::run);
 
   private final class Keys implements RevocationGate.Keys {

@@ -8,6 +8,7 @@ import coffer.http.observe.audit.AuditRecords;
 import coffer.http.observe.audit.AuditRecords.ErrorDetails;
 import coffer.http.observe.audit.AuditRecords.ServiceCall;
 import coffer.http.wire.BodyBufferBudget.Sender;
+import coffer.http.wire.OtherApi;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
 import coffer.iam.IamException;
@@ -51,8 +52,8 @@ public final class QueryEndpoint {
   /** The service that a request is signed for, as metrics name it. */
   public static String service(S3Request request) {
     return request.headers().first("authorization").filter(one -> one.contains("/iam/")).isPresent()
-        ? "IAM"
-        : "STS";
+        ? OtherApi.IAM.label()
+        : OtherApi.STS.label();
   }
 
   /** Answers one request. Fails with S3Exception if it is not authenticated. */

@@ -474,10 +474,9 @@ final class KeyServices {
     }
     var gate =
         new RevocationGate(
-            base.index().isReadOnly() ? new ReadOnlyGate(handler, metrics, clock)::handle : handler,
+            base.index().isReadOnly() ? new ReadOnlyGate(handler, metrics)::handle : handler,
             keys,
             metrics,
-            clock,
             base.system().executionContext());
     HttpServer.Bound bound;
     try {

@@ -13,9 +13,13 @@ import org.slf4j.LoggerFactory;
 /** The translation of storage failures into those of the store. */
 public final class StorageFailures {
   private static final Logger LOG = LoggerFactory.getLogger(StorageFailures.class);
-  private static final String LOST =
-      "The data of this object is lost: too many of its copies or shards are missing or damaged."
-          + " Restore the object from a backup, or upload it again.";
+
+  /** It can be shared, since a {@link StoreException} has no stack trace and never changes. */
+  private static final StoreException LOST =
+      new StoreException(
+          Failure.INTERNAL,
+          "The data of this object is lost: too many of its copies or shards are missing or"
+              + " damaged. Restore the object from a backup, or upload it again.");
 
   /** The message for a write to a full disk. */
   public static final String NO_ROOM = "There is not enough free disk space to store the object.";
@@ -50,7 +54,7 @@ public final class StorageFailures {
 
   /** The error for data that no replica has. S3 has no code for it; clients know this one. */
   public static StoreException lost() {
-    return new StoreException(Failure.INTERNAL, LOST);
+    return LOST;
   }
 
   /** The error for data that a drive or node may have which cannot be asked now. */
@@ -63,7 +67,7 @@ public final class StorageFailures {
 
   /** Whether the failure is that of {@link #lost}. */
   public static boolean isLost(Throwable failed) {
-    return failed instanceof StoreException && LOST.equals(failed.getMessage());
+    return failed == LOST;
   }
 
   public static StoreException of(Throwable failed) {

@@ -1,5 +1,6 @@
 package coffer.http.observe.accesslog;
 
+import coffer.http.wire.OtherApi;
 import coffer.http.wire.S3Request;
 import java.util.Locale;
 
@@ -44,9 +45,7 @@ final class OperationName {
       case "CreateMultipartUpload", "ListMultipartUploads" -> "UPLOADS";
       case "CompleteMultipartUpload", "AbortMultipartUpload", "ListParts" -> "UPLOAD";
       case "UploadPart" -> "PART";
-      case "KMS", "IAM", "STS" -> operation;
-      case "CloudTrail" -> "CLOUDTRAIL";
-      default -> words(operation);
+      default -> OtherApi.of(operation).map(OtherApi::name).orElseGet(() -> words(operation));
     };
   }
 

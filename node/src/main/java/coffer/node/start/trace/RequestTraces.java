@@ -3,6 +3,7 @@ package coffer.node.start.trace;
 import coffer.http.server.CompletedExchange;
 import coffer.http.server.ExchangeListener;
 import coffer.http.wire.Headers;
+import coffer.http.wire.OtherApi;
 import coffer.http.wire.S3Request;
 import coffer.kms.stage.RequestScope;
 import io.opentelemetry.api.trace.Span;
@@ -99,8 +100,8 @@ record RequestTraces(Tracer tracer, Optional<ExchangeListener> next) implements 
     span.end();
   }
 
-  private static void name(Span span, String operation) {
-    boolean other = operation.equals("KMS") || operation.equals("IAM") || operation.equals("STS");
+  static void name(Span span, String operation) {
+    boolean other = OtherApi.of(operation).isPresent();
     var service = other ? operation : "S3";
     span.setAttribute("rpc.system", "aws-api");
     span.setAttribute("rpc.service", service);

@@ -79,9 +79,18 @@ final class Discards {
         .forEach(store::delete);
   }
 
+  /**
+   * A blob that cannot be looked up is left to the sweep. While the list is being built, which can
+   * take hours, the writer's word counts, so that refused uploads do not fill the disks.
+   */
   private boolean mayDelete(String blobId) {
-    if (!isReferenced(blobId)) {
-      return true;
+    try {
+      if (!list.complete() || list.find(blobId).filter(listed -> !listed.garbage()).isEmpty()) {
+        return true;
+      }
+    } catch (RuntimeException failed) {
+      LOG.debug("cannot look blob {} up in the index: {}", blobId, Reason.of(failed));
+      return false;
     }
     var _ =
         violations.report(
@@ -90,15 +99,5 @@ final class Discards {
                 + blobId
                 + " seemed to fail, but an object or upload refers to it");
     return false;
-  }
-
-  /** Building the list can take hours, in which refused uploads must not fill the disks. */
-  private boolean isReferenced(String blobId) {
-    try {
-      return list.complete() && list.find(blobId).filter(listed -> !listed.garbage()).isPresent();
-    } catch (RuntimeException failed) {
-      LOG.debug("cannot look blob {} up in the index: {}", blobId, Reason.of(failed));
-      return false;
-    }
   }
 }

@@ -3,7 +3,6 @@ package coffer.node.storage.repair;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerHandler;
-import coffer.node.peer.PeerServer;
 import coffer.node.peer.placement.ClusterView;
 import coffer.node.storage.rebuild.Source;
 import coffer.node.storage.repair.RepairHandler.Question;
@@ -81,9 +80,7 @@ final class RepairCalls {
                 Optional.of(
                     new DriveCounts.OfNode(
                         Integer.parseInt(lines.get(0)), Integer.parseInt(lines.get(1)))))
-        .exceptionally(
-            failed ->
-                Optional.of(new DriveCounts.OfNode(1, 0)).filter(one -> isEarlierRelease(failed)));
+        .exceptionally(_ -> Optional.empty());
   }
 
   /**
@@ -92,15 +89,6 @@ final class RepairCalls {
    */
   void doubt(Source source) {
     var _ = call(source.node(), RepairHandler.DOUBT, Stream.of(source.piece().text()), SHORT);
-  }
-
-  /**
-   * Whether a failed call is taken to mean that the node runs an earlier release, which has no
-   * handler for the path. A cluster with such a node has no layout, so with a layout this is never
-   * assumed.
-   */
-  private boolean isEarlierRelease(Throwable failed) {
-    return PeerServer.saysNoHandler(failed) && view.map().layouts().isEmpty();
   }
 
   private CompletableFuture<List<String>> call(

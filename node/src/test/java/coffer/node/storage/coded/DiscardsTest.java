@@ -3,11 +3,13 @@ package coffer.node.storage.coded;
 import static coffer.node.storage.MemoryCluster.REGION;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import coffer.node.peer.partition.BlobList;
 import coffer.node.peer.partition.ListedBlob;
 import coffer.node.peer.partition.MemoryBlobList;
 import coffer.node.storage.Invariant;
 import coffer.node.storage.MemoryCluster;
 import coffer.worker.Workers;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -19,8 +21,12 @@ final class DiscardsTest {
   private final MemoryCluster.Node gateway = cluster.node(0);
 
   private void discard(Supplier<Collection<ListedBlob>> listed, String... blobIds) {
+    discard(new MemoryBlobList(listed), blobIds);
+  }
+
+  private void discard(BlobList list, String... blobIds) {
     try (var workers = new Workers()) {
-      gateway.blobs.checkDiscards(new MemoryBlobList(listed), workers);
+      gateway.blobs.checkDiscards(list, workers);
       List.of(blobIds).forEach(blobId -> gateway.blobs.discard(REGION, blobId));
       workers.runNow("discarding failed writes", Duration.ofSeconds(30));
     }
@@ -35,6 +41,26 @@ final class DiscardsTest {
     assertEquals(0, cluster.copies(refused));
     assertEquals(
         List.of(Invariant.DISCARDED_BLOB_IS_UNREFERENCED), gateway.disk.violations().invariants());
+  }
+
+  @Test
+  void blobThatCannotBeLookedUpIsLeftToTheSweep() {
+    var blobId = cluster.transfers.write(100);
+    var unreadable =
+        (BlobList)
+            Proxy.newProxyInstance(
+                BlobList.class.getClassLoader(),
+                new Class<?>[] {BlobList.class},
+                (_, method, _) -> {
+                  if (method.getName().equals("complete")) {
+                    return true;
+                  }
+                  throw new IllegalStateException("the rows cannot be read");
+                });
+
+    discard(unreadable, blobId);
+
+    assertEquals(3, cluster.copies(blobId));
   }
 
   @Test
