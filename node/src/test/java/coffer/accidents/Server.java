@@ -10,8 +10,8 @@ import coffer.node.admin.storage.LayoutRoutes;
 import coffer.node.cli.drive.DriveTable;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.StatusPage;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
-import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.peer.FolderSocket;
 import coffer.node.peer.placement.PieceId;
@@ -72,7 +72,7 @@ final class Server implements AutoCloseable {
     return folder.resolve("bay0");
   }
 
-  NodeSettings settings() throws IOException {
+  NodeConfiguration settings() throws IOException {
     var file =
         Files.writeString(
             folder.resolve("coffer.conf"),
@@ -89,7 +89,7 @@ final class Server implements AutoCloseable {
             .map(bay -> "--drive=" + bay);
     var options =
         Stream.concat(Stream.of("--data=" + data(), "--port=0", "--config=" + file), drives);
-    return NodeSettings.of(
+    return NodeConfiguration.of(
         NodeOptions.parse(options.toArray(String[]::new)),
         Map.of("COFFER_ROOT_ACCESS_KEY_ID", KEY, "COFFER_ROOT_SECRET_ACCESS_KEY", SECRET));
   }

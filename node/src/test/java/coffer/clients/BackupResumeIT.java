@@ -18,7 +18,6 @@ import coffer.node.cli.folder.FolderRestore;
 import coffer.node.config.HostFolder;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
-import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.start.Node;
 import java.io.IOException;
@@ -192,7 +191,7 @@ final class BackupResumeIT {
   private static void restore(BackupPlace place, Path data, Consumer<String> progress)
       throws IOException {
     FolderRestore.run(
-        () -> NodeSettings.of(NodeOptions.ofFolder(data.toString(), null), Map.of()),
+        () -> NodeConfiguration.of(NodeOptions.ofFolder(data.toString(), null), Map.of()),
         HostFolder.usual(),
         Optional.empty(),
         Optional.of(server.data().resolve("root-key")),

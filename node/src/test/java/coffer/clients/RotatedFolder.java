@@ -7,8 +7,8 @@ import coffer.kms.rootkey.RootKeys;
 import coffer.node.cluster.rotation.KeyReplacement;
 import coffer.node.cluster.rotation.KeyStatus;
 import coffer.node.config.HostFolder;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
-import coffer.node.config.NodeSettings;
 import coffer.node.folder.host.HostSecrets;
 import coffer.node.runtime.LiveFolder;
 import java.io.IOException;
@@ -27,8 +27,8 @@ record RotatedFolder(Path data) {
   private static final Pattern SECRET =
       Pattern.compile("\"(?:sealed|identityKey)\":\"([A-Za-z0-9+/=]+)\"");
 
-  NodeSettings settings() {
-    return NodeSettings.of(NodeOptions.ofFolder(data.toString(), null), Map.of());
+  NodeConfiguration settings() {
+    return NodeConfiguration.of(NodeOptions.ofFolder(data.toString(), null), Map.of());
   }
 
   Path keyFile() {

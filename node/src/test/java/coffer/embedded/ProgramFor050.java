@@ -16,7 +16,6 @@ final class ProgramFor050 {
   static void run(Path data) throws Exception {
     var options = NodeOptions.parse("--data", data.toString(), "--port", "0", "--strict");
     var configuration = NodeConfiguration.of(options, Map.of("COFFER_DRAIN_TIMEOUT", "5s"));
-    assertEquals(configuration, configuration.with(configuration.settings()));
 
     var started = Node.start(configuration, Clock.systemUTC(), () -> {});
     try (var _ = started.node()) {

@@ -12,9 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The programs of all releases run in one JVM with the documented flags, which then ends. */
 final class ReleasedProgramsIT {
   public static void main(String[] folder) throws Exception {
-    ProgramFor020.run(Path.of(folder[0], "0.2.0"));
-    ProgramFor030.run(Path.of(folder[0], "0.3.0"));
-    ProgramFor040.run(Path.of(folder[0], "0.4.0"));
+
     ProgramFor050.run(Path.of(folder[0], "0.5.0"));
   }
 

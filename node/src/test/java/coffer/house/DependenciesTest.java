@@ -43,10 +43,6 @@ import org.junit.jupiter.api.Test;
 final class DependenciesTest {
   private static final String PREFIX = "coffer.";
 
-  /** Names of release 0.2.0 in the public API: supertypes of today's types, outside all layers. */
-  private static final DescribedPredicate<JavaClass> FORMER_NAMES =
-      resideInAnyPackage("coffer.http.acl", "coffer.http.identity", "coffer.http.logfile");
-
   private static final JavaClasses CLASSES =
       ArchConfiguration.withThreadLocalScope(DependenciesTest::importClasses);
 
@@ -59,8 +55,7 @@ final class DependenciesTest {
     return new ClassFileImporter()
         .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
         .withImportOption(location -> !location.contains("-tests.jar"))
-        .importPackages("coffer")
-        .that(not(FORMER_NAMES));
+        .importPackages("coffer");
   }
 
   private static String packageOf(JavaClass type) {
@@ -74,10 +69,9 @@ final class DependenciesTest {
         CLASSES.stream()
             .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
             .filter(use -> use.getTargetClass().getPackageName().startsWith(PREFIX))
-            .filter(use -> !FORMER_NAMES.test(use.getTargetClass()))
             .map(use -> new Use(packageOf(use.getOriginClass()), packageOf(use.getTargetClass())))
             .collect(Collectors.toSet());
-    // Key policies name users, and IAM keeps its rows in the key ring. Both are public API.
+    // Key policies name users, and IAM keeps its rows in the key ring.
     var known = Set.of("kms uses iam, which is not below it");
     assertEquals(known, FloorPlan.of(page).differences(PACKAGES, uses));
   }
@@ -116,8 +110,7 @@ final class DependenciesTest {
             "coffer.node.client..",
             "coffer.node.importer..")
         .should()
-        .dependOnClassesThat(
-            resideInAnyPackage("coffer.http..", "org.apache.pekko.http..").and(not(FORMER_NAMES)))
+        .dependOnClassesThat(resideInAnyPackage("coffer.http..", "org.apache.pekko.http.."))
         .check(CLASSES);
   }
 

@@ -7,7 +7,7 @@ import java.util.Optional;
  * The Object Ownership setting of a general purpose bucket: who owns new objects, and whether ACLs
  * have an effect. See the AWS page "Controlling ownership of objects".
  */
-public enum ObjectOwnership implements coffer.http.acl.ObjectOwnership {
+public enum ObjectOwnership {
   /** The bucket owner owns all objects, and ACLs are disabled. */
   BUCKET_OWNER_ENFORCED("BucketOwnerEnforced"),
   /** The writer owns an object, unless it gives the bucket owner full control. */
@@ -30,7 +30,6 @@ public enum ObjectOwnership implements coffer.http.acl.ObjectOwnership {
   }
 
   /** The value in requests and responses. */
-  @Override
   public String value() {
     return value;
   }

@@ -17,69 +17,41 @@ public final class ConfiguredIdentities implements Identities {
   private final Map<String, Principal> byArn;
   private final List<ConfiguredUser> users;
 
-  /** A pair of long-term credentials. */
-  public static final class Credentials
-      extends coffer.http.identity.ConfiguredIdentities.Credentials {
-    /**
-     * @param secret the secret access key; never logged
-     */
-    public Credentials(String accessKeyId, String secret) {
-      super(accessKeyId, secret);
-    }
-
-    /** Converts from the type of release 0.2.0. */
-    public static Credentials from(coffer.http.identity.ConfiguredIdentities.Credentials former) {
-      return new Credentials(former.accessKeyId(), former.secret());
+  /**
+   * A pair of long-term credentials.
+   *
+   * @param secret the secret access key; never logged
+   */
+  public record Credentials(String accessKeyId, String secret) {
+    @Override
+    public String toString() {
+      return "Credentials[" + accessKeyId + "]";
     }
   }
 
-  /** A user of the account. */
-  public static final class User extends coffer.http.identity.ConfiguredIdentities.User {
-    /**
-     * @param name the user name, unique in the account
-     * @param keys the access keys; empty to disable access
-     * @param policies the parsed identity policies
-     */
-    public User(String name, List<Credentials> keys, List<PolicyDocument> policies) {
-      super(name, keys, policies);
-    }
-
-    private static User from(coffer.http.identity.ConfiguredIdentities.User former) {
-      return new User(
-          former.name(), former.keys().stream().map(Credentials::from).toList(), former.policies());
-    }
-
-    @Override
-    public List<Credentials> keys() {
-      return super.keys().stream().map(Credentials.class::cast).toList();
+  /**
+   * A user of the account.
+   *
+   * @param name the user name, unique in the account
+   * @param keys the access keys; empty to disable access
+   * @param policies the parsed identity policies
+   */
+  public record User(String name, List<Credentials> keys, List<PolicyDocument> policies) {
+    public User {
+      keys = List.copyOf(keys);
+      policies = List.copyOf(policies);
     }
   }
 
-  /** An account with its root user and IAM users. */
-  public static final class Account extends coffer.http.identity.ConfiguredIdentities.Account {
-    /**
-     * @param id twelve digits
-     */
-    public Account(String id, List<Credentials> rootKeys, List<User> users) {
-      super(id, rootKeys, users);
-    }
-
-    /** Converts from the type of release 0.2.0. */
-    public static Account from(coffer.http.identity.ConfiguredIdentities.Account former) {
-      return new Account(
-          former.id(),
-          former.rootKeys().stream().map(Credentials::from).toList(),
-          former.users().stream().map(User::from).toList());
-    }
-
-    @Override
-    public List<Credentials> rootKeys() {
-      return super.rootKeys().stream().map(Credentials.class::cast).toList();
-    }
-
-    @Override
-    public List<User> users() {
-      return super.users().stream().map(User.class::cast).toList();
+  /**
+   * An account with its root user and IAM users.
+   *
+   * @param id twelve digits
+   */
+  public record Account(String id, List<Credentials> rootKeys, List<User> users) {
+    public Account {
+      rootKeys = List.copyOf(rootKeys);
+      users = List.copyOf(users);
     }
   }
 

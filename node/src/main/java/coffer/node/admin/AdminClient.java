@@ -8,7 +8,7 @@ import coffer.node.client.Answer;
 import coffer.node.client.SignedClient;
 import coffer.node.cluster.join.ClusterAccess;
 import coffer.node.config.DataFolder;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.store.text.XmlElement;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -41,7 +41,7 @@ public final class AdminClient implements AutoCloseable {
    * For any other node of a folder's cluster, in the name of that folder's node, which need not
    * run. It needs the root key. A call that gets no answer is sent to the next node.
    */
-  public static AdminClient ofPeers(NodeSettings settings) {
+  public static AdminClient ofPeers(NodeConfiguration settings) {
     var folder = DataFolder.openUnlocked(settings.data());
     var others =
         folder.peers().stream().filter(node -> !node.nodeId().equals(folder.nodeId())).toList();

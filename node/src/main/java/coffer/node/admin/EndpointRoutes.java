@@ -2,7 +2,7 @@ package coffer.node.admin;
 
 import coffer.admin.AdminApi;
 import coffer.admin.AdminRoute;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
@@ -22,13 +22,13 @@ public final class EndpointRoutes {
   private EndpointRoutes() {}
 
   /** Adds the operation, for settings with the port that the node has bound. */
-  public static void addTo(AdminApi api, NodeSettings settings, BooleanSupplier ready) {
+  public static void addTo(AdminApi api, NodeConfiguration settings, BooleanSupplier ready) {
     api.add(
         ENDPOINT, (_, _) -> new Endpoint(url(settings), settings.region(), ready.getAsBoolean()));
   }
 
   /** Returns the URL at which a program on its machine reaches a node with these settings. */
-  public static String url(NodeSettings settings) {
+  public static String url(NodeConfiguration settings) {
     var host =
         List.of("0.0.0.0", "::", "[::]").contains(settings.host()) ? "127.0.0.1" : settings.host();
     return (settings.tls() ? "https://" : "http://")

@@ -137,7 +137,7 @@ final class BackupCommand implements Runnable {
   private void make(BackupPlace named) throws IOException {
     var remembered =
         Places.folderOf(place.place)
-            .flatMap(to -> RememberedMount.of(folder.configuration().hostFolder(), to));
+            .flatMap(to -> RememberedMount.of(folder.configured().hostFolder(), to));
     remembered.ifPresent(RememberedMount::requireForBackup);
     var result =
         Backup.run(

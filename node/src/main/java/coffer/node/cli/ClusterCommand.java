@@ -12,7 +12,7 @@ import coffer.node.cluster.status.Condition;
 import coffer.node.cluster.status.ConditionKind;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.DriveFolders;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.OffsetClock;
 import coffer.node.config.OptionNumber;
 import coffer.node.config.StartException;
@@ -52,7 +52,7 @@ final class ClusterCommand {
     private @Nullable String data;
 
     Path path() {
-      return (data == null ? NodeSettings.DATA.resolve("cluster") : UserPath.of(data))
+      return (data == null ? NodeConfiguration.DATA.resolve("cluster") : UserPath.of(data))
           .toAbsolutePath();
     }
   }

@@ -25,7 +25,7 @@ final class DoctorCommand implements Runnable {
     // The data folder need not exist yet, so the AWS variables alone never mean another machine.
     var findings =
         store.isOfFolder()
-            ? Doctor.examine(store.folderOptions().configuration())
+            ? Doctor.examine(store.folderOptions().configured())
             : Doctor.examine(store.status());
     store.print(
         Map.of("findings", findings),

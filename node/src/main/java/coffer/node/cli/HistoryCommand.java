@@ -36,7 +36,7 @@ final class HistoryCommand implements Runnable {
       var drive = UserPath.of(keep).toAbsolutePath().normalize();
       Histories.keep(
           folder.configured(),
-          folder.configuration().hostFolder(),
+          folder.configured().hostFolder(),
           drive,
           System.out::println,
           () -> RecoverCommand.requireConsent(yes));

@@ -31,7 +31,7 @@ final class InitCommand implements Runnable {
     var token =
         remembered.open(
             () -> ClusterFolder.init(configuration, OffsetClock.system()),
-            _ -> configuration.settings().data());
+            _ -> configuration.data());
     System.out.println("cluster " + token.clusterId());
     System.out.println("token " + token.token());
   }

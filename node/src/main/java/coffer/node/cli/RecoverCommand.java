@@ -52,7 +52,7 @@ final class RecoverCommand implements Runnable, Operator {
       Recovery.run(settings, patience, this);
       return;
     }
-    Recovery.ofStopped(folder.configuration(), patience, this);
+    Recovery.ofStopped(folder.configured(), patience, this);
   }
 
   @Override

@@ -8,7 +8,6 @@ import coffer.node.cli.folder.FolderRestore;
 import coffer.node.cli.option.LocalOnly;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
-import coffer.node.config.NodeSettings;
 import coffer.node.config.OffsetClock;
 import coffer.node.config.RememberedStore;
 import coffer.node.config.StartException;
@@ -130,13 +129,13 @@ final class RestoreCommand implements Runnable {
         requireComplete(result.leftOut(), result.refused());
         return;
       }
-      var remembered = new RememberedStore(configuration());
+      var remembered = new RememberedStore(settings());
       if (!Restore.isServed(home)) {
         remembered.requireMounted();
       }
       if (keysOnly) {
         FolderRestore.keys(
-            settings(), configuration().hostFolder(), chosenZone(), keyFile(), named, chosen);
+            settings(), settings().hostFolder(), chosenZone(), keyFile(), named, chosen);
         remembered.remember();
         tell("made " + settings().data() + " with the keys of backup " + chosen);
         return;
@@ -197,7 +196,7 @@ final class RestoreCommand implements Runnable {
     }
     return FolderRestore.run(
         this::settings,
-        configuration().hostFolder(),
+        settings().hostFolder(),
         chosenZone(),
         keyFile(),
         named,
@@ -215,11 +214,7 @@ final class RestoreCommand implements Runnable {
     return Optional.ofNullable(rootKey).map(UserPath::of);
   }
 
-  private NodeSettings settings() {
-    return configuration().settings();
-  }
-
-  private NodeConfiguration configuration() {
+  private NodeConfiguration settings() {
     return NodeConfiguration.of(
         NodeOptions.ofFolder(data, config, drives).withHostFolder(hostFolder), System.getenv());
   }

@@ -8,7 +8,7 @@ import coffer.node.cli.option.LocalOnly;
 import coffer.node.cluster.rotation.KeyReplacement;
 import coffer.node.cluster.rotation.KeyStatus;
 import coffer.node.cluster.rotation.PassphraseChange;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.OffsetClock;
 import coffer.node.config.StartException;
 import coffer.node.folder.host.HostSecrets;
@@ -61,7 +61,7 @@ final class RootKeyCommand {
       var remarks = file.equals(RootKeyExport.PIPE) ? System.err : System.out;
       new RootKeyExport(
               folder.settingsWithKey(),
-              KeyCopyPlace.of(folder.configuration()),
+              new KeyCopyPlace(folder.configured()),
               System.out,
               text -> remarks.println("coffer: " + text))
           .to(file, OffsetClock.system().instant());
@@ -143,7 +143,7 @@ final class RootKeyCommand {
                       home,
                       locked ->
                           new HostSecrets(
-                              folder.configuration().hostFolder(), folder.configured(), locked),
+                              folder.configured().hostFolder(), folder.configured(), locked),
                       Optional.ofNullable(newKey),
                       Optional.ofNullable(newPassphrase),
                       OffsetClock.system(),
@@ -167,10 +167,11 @@ final class RootKeyCommand {
     }
   }
 
-  private static void change(FolderOptions folder, Change change, Consumer<NodeSettings> command) {
+  private static void change(
+      FolderOptions folder, Change change, Consumer<NodeConfiguration> command) {
     StoppedMirrors.change(
         folder.configured(),
-        folder.configuration().hostFolder(),
+        folder.configured().hostFolder(),
         change,
         command,
         RootKeyCommand::tell);

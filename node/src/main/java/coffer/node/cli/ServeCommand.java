@@ -7,7 +7,6 @@ import coffer.node.cluster.local.LocalCluster;
 import coffer.node.config.MirrorPaths;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
-import coffer.node.config.NodeSettings;
 import coffer.node.config.OffsetClock;
 import coffer.node.config.RememberedStore;
 import coffer.node.config.RootCredentials;
@@ -54,15 +53,14 @@ public final class ServeCommand implements Runnable {
   @Override
   public void run() {
     var remembered = new RememberedStore(NodeConfiguration.of(options, System.getenv()));
-    var configuration = remembered.configuration();
-    var settings = configuration.settings();
+    var settings = remembered.configuration();
     System.out.println("coffer: zone " + settings.zone());
     System.out.println("coffer: data in " + settings.data());
     var systemd = SystemdNotifier.ofThisProcess();
-    var running = new NodeSupervisor(configuration, OffsetClock.system());
+    var running = new NodeSupervisor(settings, OffsetClock.system());
     var started = remembered.open(() -> start(running, systemd), with -> with.node().folder());
     BoundedWaitOutput.wrapStandardError();
-    var drain = configuration.endpoint().drain().total();
+    var drain = settings.endpoint().drain().total();
     Runtime.getRuntime()
         .addShutdownHook(new Thread(() -> stop(running, systemd, drain), "coffer-stop"));
     started
@@ -74,7 +72,7 @@ public final class ServeCommand implements Runnable {
     systemd.ready();
   }
 
-  private static List<String> readyLines(NodeSettings settings, Node.Started started) {
+  private static List<String> readyLines(NodeConfiguration settings, Node.Started started) {
     var scheme = settings.tls() ? "https://" : "http://";
     var host = settings.clients().certificate().map(own -> own.host(settings.host()));
     var url =

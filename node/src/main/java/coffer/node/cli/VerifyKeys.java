@@ -112,7 +112,7 @@ final class VerifyKeys implements AutoCloseable {
   private boolean isCopy(BackupRootKey key) {
     return key.opensAnywhere()
         && keyFile
-            .filter(file -> KeyCopyPlace.of(folder.configuration()).objection(file).isEmpty())
+            .filter(file -> new KeyCopyPlace(folder.configured()).objection(file).isEmpty())
             .isPresent();
   }
 

@@ -8,10 +8,4 @@ import java.nio.file.Path;
  *
  * @param folder of {@code access.log}
  */
-public record AccessLogSettings(Path folder, Rotation rotation)
-    implements FormerAccessors.OfAccessLog {
-  /** With the types of release 0.2.0. */
-  public AccessLogSettings(Path folder, coffer.http.logfile.Rotation rotation) {
-    this(folder, Rotation.from(rotation));
-  }
-}
+public record AccessLogSettings(Path folder, Rotation rotation) {}

@@ -26,7 +26,14 @@ public record ClientSettings(
     Strictness strictness,
     MonitoringSettings monitoring) {
   static final ClientSettings DEFAULT =
-      new ClientSettings(Optional.empty(), TrustedProxies.NONE, Optional.empty(), Optional.empty());
+      new ClientSettings(
+          Optional.empty(),
+          TrustedProxies.NONE,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Strictness.LENIENT,
+          MonitoringSettings.OPEN);
 
   static final String CERTIFICATE = "tls-certificate-file";
   static final String KEY = "tls-key-file";
@@ -36,22 +43,6 @@ public record ClientSettings(
   static final String STRICT = "strict";
 
   private static final String BLOCK = "an IP address or a block of them, such as \"10.0.0.0/8\"";
-
-  /** The settings that release 0.3.0 had. */
-  public ClientSettings(
-      Optional<OperatorCertificate> certificate,
-      TrustedProxies proxies,
-      Optional<Boolean> kmsRequiresSigV4,
-      Optional<SignOnSettings> signOn) {
-    this(
-        certificate,
-        proxies,
-        kmsRequiresSigV4,
-        signOn,
-        Optional.empty(),
-        Strictness.LENIENT,
-        MonitoringSettings.OPEN);
-  }
 
   /**
    * @throws StartException for an invalid value

@@ -75,7 +75,7 @@ public final class ClusterIdFile {
   }
 
   /** Adds the way out to the refusal of a data folder that is not the store of this file. */
-  public StartException explained(StartException refusal, NodeSettings settings) {
+  public StartException explained(StartException refusal, NodeConfiguration settings) {
     var data = settings.data();
     var remembered = read(data);
     if (remembered.isEmpty()

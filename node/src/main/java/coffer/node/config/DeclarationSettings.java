@@ -44,10 +44,14 @@ final class DeclarationSettings {
   private static final Set<String> OF_ENCRYPTION = Set.of("algorithm", "key", "bucket-key");
   private static final Set<String> ALGORITHMS = Set.of("AES256", "aws:kms", "aws:kms:dsse");
 
-  private final NodeSettings node;
+  private final boolean s3;
+  private final String region;
+  private final String rootAccount;
 
-  private DeclarationSettings(NodeSettings node) {
-    this.node = node;
+  private DeclarationSettings(boolean s3, String region, String rootAccount) {
+    this.s3 = s3;
+    this.region = region;
+    this.rootAccount = rootAccount;
   }
 
   /** A declaration in braces, or only its name. */
@@ -69,8 +73,9 @@ final class DeclarationSettings {
   /**
    * @throws StartException with the line of an invalid declaration
    */
-  static Declarations of(SettingsFile file, Environment environment, NodeSettings node) {
-    var reader = new DeclarationSettings(node);
+  static Declarations of(
+      SettingsFile file, Environment environment, boolean s3, String region, String rootAccount) {
+    var reader = new DeclarationSettings(s3, region, rootAccount);
     var buckets = new ArrayList<>(reader.all(entries(file, BUCKETS), reader::bucket));
     var inFile = buckets.stream().map(Declaration::name).collect(Collectors.toSet());
     var plain =
@@ -99,7 +104,7 @@ final class DeclarationSettings {
     for (var entry : entries) {
       var declared = read.apply(entry);
       var where = declared.place() + ": " + declared.title();
-      if (!node.s3() && declared.kind() != Kind.KEY) {
+      if (!s3 && declared.kind() != Kind.KEY) {
         throw new StartException(where + ": a node with s3 = false can declare only keys");
       }
       if (!names.add(
@@ -205,7 +210,7 @@ final class DeclarationSettings {
   private void check(Entry bucket, BucketSetting setting, Setting given, String text) {
     var name = bucket.name().text();
     try {
-      setting.check(name, account(bucket), node.region(), text);
+      setting.check(name, account(bucket), region, text);
     } catch (Refusal wrong) {
       throw new StartException(
           "%s: bucket %s: %s: %s"
@@ -241,6 +246,6 @@ final class DeclarationSettings {
   }
 
   private String account(Entry entry) {
-    return entry.find(ACCOUNT).map(AccountSettings::id).orElse(node.account());
+    return entry.find(ACCOUNT).map(AccountSettings::id).orElse(rootAccount);
   }
 }

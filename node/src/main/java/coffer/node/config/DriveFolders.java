@@ -24,7 +24,7 @@ public final class DriveFolders {
   /**
    * The settings of a node whose data folder is at the path of a drive, and the other way round.
    */
-  public static NodeSettings swapped(NodeSettings settings, Path drive) {
+  public static NodeConfiguration swapped(NodeConfiguration settings, Path drive) {
     return settings.swappedWith(drive);
   }
 

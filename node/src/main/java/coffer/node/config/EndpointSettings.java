@@ -7,10 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * Further settings of the port for clients. This record is not part of the Java API, so unlike
- * {@link ClientSettings} it can gain components.
- */
+/** Further settings of the port for clients. */
 public record EndpointSettings(
     DrainSettings drain,
     RegionAliases regionAliases,
@@ -39,11 +36,6 @@ public record EndpointSettings(
         file.find(BUCKETS)
             .map(setting -> setting.number(1, 1_000_000))
             .orElse(Buckets.PER_ACCOUNT_DEFAULT));
-  }
-
-  EndpointSettings with(Exposure other) {
-    return new EndpointSettings(
-        drain, regionAliases, other, encryptedFileSystems, bucketsPerAccount);
   }
 
   /** Coffer cannot see through all layers below a file system, so it takes the operator's word. */

@@ -19,9 +19,9 @@ public record Exposure(boolean tlsByDefault, boolean monitoringIsPublic) {
   /** Set by the lab and the benchmarks, whose network namespaces are as private as loopback. */
   private static final boolean PRIVATE_NETWORK = Boolean.getBoolean("coffer.private-network");
 
-  static Exposure of(NodeOptions options, SettingsFile file, NodeSettings settings) {
+  static Exposure of(NodeOptions options, SettingsFile file, boolean tls, ClientSettings clients) {
     return new Exposure(
-        settings.tls() && statedTls(options, file, settings.clients()).isEmpty(),
+        tls && statedTls(options, file, clients).isEmpty(),
         !file.find(MonitoringSettings.GROUP)
             .flatMap(MonitoringSettings::required)
             .orElse(!PRIVATE_NETWORK));

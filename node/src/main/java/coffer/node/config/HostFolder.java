@@ -132,7 +132,7 @@ public record HostFolder(Optional<Path> location, boolean isNamed) {
    * @throws StartException if this folder is within the data folder or a drive, also through links,
    *     or if a generated key would end with its container
    */
-  public void requireApartFrom(NodeSettings settings) {
+  public void requireApartFrom(NodeConfiguration settings) {
     var host = resolved(path());
     var holder =
         Stream.concat(Stream.of(settings.data()), settings.drives().stream())

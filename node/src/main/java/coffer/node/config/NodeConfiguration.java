@@ -1,55 +1,113 @@
 package coffer.node.config;
 
 import coffer.http.declared.Declarations;
+import coffer.kms.rootkey.RootKeySource;
+import coffer.logfile.Rotation;
+import coffer.store.acl.ObjectOwnership;
+import coffer.store.identity.ConfiguredIdentities.Account;
+import coffer.store.identity.ConfiguredIdentities.Credentials;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
- * All settings of a node: the {@link NodeSettings}, and those that are newer than release 0.4.0.
- * New settings belong here. This is a class because a released record cannot gain a component
- * without breaking the programs that match it with a pattern.
+ * All settings of a node. Of this record, only {@link #of} is part of the Java API.
+ *
+ * @param host the address to listen on
+ * @param port 0 for any free port
+ * @param domains domains for virtual-hosted-style requests, {@code bucket.domain}
+ * @param account the account of the root credentials
+ * @param rootCredentials empty to generate them at the first start
+ * @param s3 whether the node serves S3 beside KMS, IAM and STS
+ * @param accounts further accounts, and users of any account
+ * @param accessLog empty for no access log
+ * @param metricsBuckets number of buckets whose names the metrics show
+ * @param fileSystems the directories that access points can serve, by name
+ * @param indexCache limit of the cache of index rows, in bytes
+ * @param strictSessions see {@code Gateway.Settings}
+ * @param newBucketsUnblocked see {@code Gateway.Settings}; empty for false
+ * @param newBucketOwnership see {@code Gateway.Settings}
+ * @param cluster empty for a standalone node, and for one whose data folder has its place in the
+ *     cluster
+ * @param store the id of the store that the data folder must belong to, standalone or a cluster:
+ *     {@code --cluster-id}, with or without {@code --join}; empty for any, or a new one
+ * @param drives the folders of further drives, beside the data folder, as absolute paths
+ * @param singleNodeZones whether a cluster takes new directory buckets in a zone of one node
+ * @param simulatedZones whether the fault tolerance takes this node for a machine with disks of its
+ *     own
+ * @param cutOffLimit how long a node of a cluster serves by keys that the region has not confirmed
  */
-public final class NodeConfiguration {
-  /** The variable that overrides the setting {@code single-node-zones}. */
-  static final String SINGLE_NODE_ZONES_VARIABLE = "COFFER_SINGLE_NODE_ZONES";
+public record NodeConfiguration(
+    Path data,
+    String host,
+    int port,
+    String zone,
+    String region,
+    boolean tls,
+    List<String> domains,
+    String account,
+    Optional<Credentials> rootCredentials,
+    RootKeySource rootKey,
+    boolean s3,
+    List<Account> accounts,
+    Lifecycle lifecycle,
+    Rotation audit,
+    Optional<AccessLogSettings> accessLog,
+    int metricsBuckets,
+    Map<String, Path> fileSystems,
+    long indexCache,
+    boolean strictSessions,
+    Optional<Boolean> newBucketsUnblocked,
+    ObjectOwnership newBucketOwnership,
+    Optional<ClusterSettings> cluster,
+    Optional<String> store,
+    ClientSettings clients,
+    UpkeepSettings upkeep,
+    List<Path> drives,
+    EndpointSettings endpoint,
+    Declarations declarations,
+    boolean singleNodeZones,
+    boolean simulatedZones,
+    Duration cutOffLimit,
+    HostFolder hostFolder,
+    Optional<ClusterIdFile> clusterIdFile) {
 
-  static final String SINGLE_NODE_ZONES = "single-node-zones";
-  static final String SIMULATED_ZONES_VARIABLE = "COFFER_SIMULATED_ZONES";
-  static final String SIMULATED_ZONES = "simulated-zones";
+  /**
+   * The intervals of lifecycle processing and garbage collection.
+   *
+   * @param interval between two runs of the lifecycle rules
+   * @param day length of a day in lifecycle rules; below 24 hours for tests only
+   * @param garbageInterval between two runs of the garbage collection
+   * @param garbageGrace how long deleted objects keep their blobs, for reads in progress
+   * @param quarantine how long blobs that no row names are kept, in running time of the node
+   */
+  public record Lifecycle(
+      Duration interval,
+      Duration day,
+      Duration garbageInterval,
+      Duration garbageGrace,
+      Duration quarantine) {
+    /** Whether rules expire objects sooner than their days say. */
+    public boolean dayIsShortened() {
+      return day.compareTo(Duration.ofDays(1)) < 0;
+    }
+  }
 
-  static final String CUT_OFF_LIMIT = "cut-off-limit";
-  private static final Duration CUT_OFF_DEFAULT = Duration.ofHours(24);
+  /**
+   * The default data folder; in a checkout, the launcher sets it to {@code data}, which Git
+   * ignores.
+   */
+  public static final Path DATA = Path.of(System.getProperty("coffer.data", "data"));
 
-  private final NodeSettings settings;
-  private final EndpointSettings endpoint;
-  private final Declarations declarations;
-  private final boolean singleNodeZones;
-  private final boolean simulatedZones;
-  private final Duration cutOffLimit;
-  private final HostFolder hostFolder;
-  private final Optional<Path> clusterIdFile;
-
-  private NodeConfiguration(
-      NodeSettings settings,
-      EndpointSettings endpoint,
-      Declarations declarations,
-      boolean singleNodeZones,
-      boolean simulatedZones,
-      Duration cutOffLimit,
-      HostFolder hostFolder,
-      Optional<Path> clusterIdFile) {
-    this.settings = settings;
-    this.endpoint = endpoint;
-    this.declarations = declarations;
-    this.singleNodeZones = singleNodeZones;
-    this.simulatedZones = simulatedZones;
-    this.cutOffLimit = cutOffLimit;
-    this.hostFolder = hostFolder;
-    this.clusterIdFile = clusterIdFile;
+  public NodeConfiguration {
+    domains = List.copyOf(domains);
+    accounts = List.copyOf(accounts);
+    fileSystems = Map.copyOf(fileSystems);
+    drives = List.copyOf(drives);
   }
 
   /**
@@ -60,79 +118,89 @@ public final class NodeConfiguration {
    */
   public static NodeConfiguration of(NodeOptions options, Map<String, String> variables) {
     var environment = Environment.of(variables);
-    var file = SettingsFile.read(options.config());
-    var settings = NodeSettings.of(options, file, environment);
-    return new NodeConfiguration(
-        settings,
-        EndpointSettings.of(file, environment, Exposure.of(options, file, settings)),
-        DeclarationSettings.of(file, environment, settings),
-        environment
-            .setting(SINGLE_NODE_ZONES_VARIABLE)
-            .map(Setting::flag)
-            .orElse(file.flag(SINGLE_NODE_ZONES)),
-        environment
-            .setting(SIMULATED_ZONES_VARIABLE)
-            .map(Setting::flag)
-            .orElse(file.flag(SIMULATED_ZONES)),
-        file.find(CUT_OFF_LIMIT).map(NodeConfiguration::cutOffLimit).orElse(CUT_OFF_DEFAULT),
-        HostFolder.of(options, file, environment),
-        options.clusterIdPath());
+    return ConfigurationReader.read(options, SettingsFile.read(options.config()), environment);
   }
 
-  private static Duration cutOffLimit(Setting setting) {
-    var limit = setting.duration();
-    if (limit.toMinutes() < 1 || limit.compareTo(Duration.ofDays(3650)) > 0) {
-      throw setting.invalid("from 1m to 3650d");
+  /** Returns these settings with a fixed port, so that a restart with port 0 keeps its port. */
+  public NodeConfiguration withPort(int port) {
+    return with(data, port, zone, accessLog, drives);
+  }
+
+  /** Returns these settings with other drives beside the data folder. */
+  public NodeConfiguration withDrives(List<Path> drives) {
+    return with(data, port, zone, accessLog, drives);
+  }
+
+  /** Returns these settings with keys, log and index in a mirror, in place of the data folder. */
+  public NodeConfiguration runningFrom(Path home) {
+    if (home.equals(data.normalize())) {
+      return this;
     }
-    return limit;
+    return with(
+        home,
+        port,
+        // The data folder may have been unable to give the default.
+        zone.equals(ConfigurationReader.ZONE_DEFAULT)
+            ? FolderIdentity.zoneOf(home).orElse(zone)
+            : zone,
+        accessLog.map(
+            log -> log.folder().equals(data) ? new AccessLogSettings(home, log.rotation()) : log),
+        drives);
   }
 
-  /** How long a node of a cluster serves by keys that the region has not confirmed. */
-  public Duration cutOffLimit() {
-    return cutOffLimit;
+  /** The settings of a node whose data folder has changed places with this drive. */
+  NodeConfiguration swappedWith(Path drive) {
+    var others = new ArrayList<>(drives);
+    if (!Collections.replaceAll(others, drive, data.normalize())) {
+      others.add(data.normalize());
+    }
+    var moved = runningFrom(drive);
+    return with(drive, port, moved.zone, moved.accessLog, List.copyOf(others));
   }
 
-  /** Returns these settings with the defaults of all newer ones. */
-  public static NodeConfiguration of(NodeSettings settings) {
+  NodeConfiguration withStore(Optional<String> expected) {
+    return with(data, port, zone, accessLog, drives, expected);
+  }
+
+  private NodeConfiguration with(
+      Path data, int port, String zone, Optional<AccessLogSettings> accessLog, List<Path> drives) {
+    return with(data, port, zone, accessLog, drives, store);
+  }
+
+  private NodeConfiguration with(
+      Path data,
+      int port,
+      String zone,
+      Optional<AccessLogSettings> accessLog,
+      List<Path> drives,
+      Optional<String> store) {
     return new NodeConfiguration(
-        settings,
-        EndpointSettings.DEFAULT,
-        Declarations.NONE,
-        false,
-        false,
-        CUT_OFF_DEFAULT,
-        HostFolder.usual(),
-        Optional.empty());
-  }
-
-  public NodeSettings settings() {
-    return settings;
-  }
-
-  /** This method and its result are not part of the Java API. */
-  public EndpointSettings endpoint() {
-    return endpoint;
-  }
-
-  /** This method and its result are not part of the Java API. */
-  public Declarations declarations() {
-    return declarations;
-  }
-
-  /** Whether a cluster takes new directory buckets in a zone of one node. */
-  public boolean singleNodeZones() {
-    return singleNodeZones;
-  }
-
-  /** Whether the fault tolerance takes this node for a machine with disks of its own. */
-  public boolean simulatedZones() {
-    return simulatedZones;
-  }
-
-  /** Replaces the {@link NodeSettings}, and keeps the newer settings. */
-  public NodeConfiguration with(NodeSettings other) {
-    return new NodeConfiguration(
-        other,
+        data,
+        host,
+        port,
+        zone,
+        region,
+        tls,
+        domains,
+        account,
+        rootCredentials,
+        rootKey,
+        s3,
+        accounts,
+        lifecycle,
+        audit,
+        accessLog,
+        metricsBuckets,
+        fileSystems,
+        indexCache,
+        strictSessions,
+        newBucketsUnblocked,
+        newBucketOwnership,
+        cluster,
+        store,
+        clients,
+        upkeep,
+        drives,
         endpoint,
         declarations,
         singleNodeZones,
@@ -140,73 +208,46 @@ public final class NodeConfiguration {
         cutOffLimit,
         hostFolder,
         clusterIdFile);
-  }
-
-  /** This method and its result are not part of the Java API. */
-  public HostFolder hostFolder() {
-    return hostFolder;
-  }
-
-  /** This method is not part of the Java API. */
-  public NodeConfiguration withHostFolder(HostFolder other) {
-    return new NodeConfiguration(
-        settings,
-        endpoint,
-        declarations,
-        singleNodeZones,
-        simulatedZones,
-        cutOffLimit,
-        other,
-        clusterIdFile);
-  }
-
-  Optional<ClusterIdFile> clusterIdFile() {
-    return clusterIdFile.map(ClusterIdFile::new);
   }
 
   /**
-   * For {@link NodeSettings}, which cannot tell TLS by default from TLS by a setting, and has the
-   * id from a {@link ClusterIdFile} but not the file.
-   *
-   * @throws StartException as a start with this configuration would
+   * The settings of the node through which a restore fills this folder: standalone, on a free port
+   * of loopback, and without declared resources.
    */
-  NodeConfiguration withTlsStated() {
-    var exposure = endpoint.exposure();
-    exposure.requireSameProtocol(settings.data(), settings.host());
+  public NodeConfiguration forRestore() {
     return new NodeConfiguration(
-        settings,
-        endpoint.with(new Exposure(false, exposure.monitoringIsPublic())),
-        declarations,
-        singleNodeZones,
-        simulatedZones,
-        cutOffLimit,
+        data,
+        "127.0.0.1",
+        /* port= */ 0,
+        zone,
+        region,
+        /* tls= */ false,
+        domains,
+        account,
+        rootCredentials,
+        rootKey,
+        /* s3= */ true,
+        accounts,
+        lifecycle,
+        audit,
+        /* accessLog= */ Optional.empty(),
+        metricsBuckets,
+        /* fileSystems= */ Map.of(),
+        indexCache,
+        strictSessions,
+        newBucketsUnblocked,
+        newBucketOwnership,
+        /* cluster= */ Optional.empty(),
+        /* store= */ Optional.empty(),
+        ClientSettings.DEFAULT,
+        UpkeepSettings.DEFAULT,
+        drives,
+        EndpointSettings.DEFAULT,
+        Declarations.NONE,
+        /* singleNodeZones= */ false,
+        /* simulatedZones= */ false,
+        ConfigurationReader.CUT_OFF_DEFAULT,
         hostFolder,
-        Optional.empty());
-  }
-
-  @Override
-  public boolean equals(@Nullable Object other) {
-    return other instanceof NodeConfiguration that
-        && settings.equals(that.settings)
-        && endpoint.equals(that.endpoint)
-        && declarations.equals(that.declarations)
-        && singleNodeZones == that.singleNodeZones
-        && simulatedZones == that.simulatedZones
-        && cutOffLimit.equals(that.cutOffLimit)
-        && hostFolder.equals(that.hostFolder)
-        && clusterIdFile.equals(that.clusterIdFile);
-  }
-
-  @Override
-  public int hashCode() {
-    return Objects.hash(
-        settings,
-        endpoint,
-        declarations,
-        singleNodeZones,
-        simulatedZones,
-        cutOffLimit,
-        hostFolder,
-        clusterIdFile);
+        /* clusterIdFile= */ Optional.empty());
   }
 }

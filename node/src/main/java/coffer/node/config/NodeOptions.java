@@ -301,12 +301,8 @@ public final class NodeOptions {
   }
 
   /** The file in which the node remembers its store. */
-  public Optional<ClusterIdFile> clusterIdFile() {
-    return clusterIdPath().map(ClusterIdFile::new);
-  }
-
-  Optional<Path> clusterIdPath() {
-    return Optional.ofNullable(clusterIdFile).map(UserPath::of);
+  Optional<ClusterIdFile> clusterIdFile() {
+    return Optional.ofNullable(clusterIdFile).map(UserPath::of).map(ClusterIdFile::new);
   }
 
   Optional<String> token() {

@@ -27,7 +27,7 @@ public final class RememberedStore {
   private final NodeConfiguration given;
   private final Optional<ClusterIdFile> named;
   private Optional<ClusterIdFile> decisive;
-  private NodeSettings expected;
+  private NodeConfiguration expected;
 
   public RememberedStore(NodeConfiguration configuration) {
     this(configuration, Mount::of);
@@ -37,7 +37,7 @@ public final class RememberedStore {
     given = configuration;
     named = configuration.clusterIdFile();
     decisive = named;
-    expected = configuration.settings();
+    expected = configuration;
     data = expected.data().toAbsolutePath().normalize();
     mount = RememberedMount.of(configuration.hostFolder(), data, probe);
   }
@@ -49,14 +49,14 @@ public final class RememberedStore {
    * @throws StartException as {@link #requireMounted} does, for a node that joins a cluster
    */
   public NodeConfiguration configuration() {
-    var settings = given.settings();
-    if (settings.cluster().flatMap(ClusterSettings::join).isPresent()) {
+
+    if (given.cluster().flatMap(ClusterSettings::join).isPresent()) {
       requireMounted();
-    } else if (settings.store().isEmpty() && ofKnownStore().filter(this::binds).isPresent()) {
+    } else if (given.store().isEmpty() && ofKnownStore().filter(this::binds).isPresent()) {
       decisive = mount.map(known -> new ClusterIdFile(known.clusterIdFile()));
-      expected = settings.withStore(decisive.orElseThrow().read(data));
+      expected = given.withStore(decisive.orElseThrow().read(data));
     }
-    return given.with(expected);
+    return expected;
   }
 
   private Optional<RememberedMount> ofKnownStore() {

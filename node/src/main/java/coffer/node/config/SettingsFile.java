@@ -2,7 +2,7 @@ package coffer.node.config;
 
 import coffer.kms.rootkey.OutsideSeal;
 import coffer.logfile.Rotation;
-import coffer.node.config.NodeSettings.Lifecycle;
+import coffer.node.config.NodeConfiguration.Lifecycle;
 import coffer.store.acl.ObjectOwnership;
 import coffer.store.bucket.RegionAliases;
 import coffer.store.identity.ConfiguredIdentities.Account;
@@ -59,9 +59,9 @@ final class SettingsFile {
           UpkeepSettings.SCRUB,
           UpkeepSettings.KEPT_LOG,
           UpkeepSettings.MIN_REDUNDANCY,
-          NodeConfiguration.SINGLE_NODE_ZONES,
-          NodeConfiguration.CUT_OFF_LIMIT,
-          NodeConfiguration.SIMULATED_ZONES,
+          ConfigurationReader.SINGLE_NODE_ZONES,
+          ConfigurationReader.CUT_OFF_LIMIT,
+          ConfigurationReader.SIMULATED_ZONES,
           "strict-sessions",
           EndpointSettings.BUCKETS,
           "new-buckets-unblocked",

@@ -28,7 +28,7 @@ public final class SharedSettings {
   private SharedSettings() {}
 
   /** The values of the {@link #ESSENTIAL} settings, which are no secrets. */
-  public static Map<String, String> essential(NodeSettings settings) {
+  public static Map<String, String> essential(NodeConfiguration settings) {
     return Map.of("region", settings.region(), "account", settings.account());
   }
 
@@ -37,7 +37,7 @@ public final class SharedSettings {
    * Nodes of different releases compare them, so their form must not change.
    */
   public static Map<String, String> of(
-      NodeSettings settings, EndpointSettings endpoint, Credentials root) {
+      NodeConfiguration settings, EndpointSettings endpoint, Credentials root) {
     var clients = settings.clients();
     var values = new HashMap<>(essential(settings));
     values.put("root credentials", key(root));

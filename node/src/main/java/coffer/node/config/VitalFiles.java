@@ -66,7 +66,7 @@ public final class VitalFiles {
   }
 
   /** Restores the missing secrets that a node with these settings cannot start without. */
-  public static void mendSecretsInUse(NodeSettings settings) {
+  public static void mendSecretsInUse(NodeConfiguration settings) {
     NAMES.stream()
         .filter(name -> isRemovable(name) && isInUse(name, settings))
         .forEach(name -> mend(settings.data(), name));
@@ -86,7 +86,7 @@ public final class VitalFiles {
   }
 
   /** What a start would mend a file with, for a folder that cannot be written. */
-  public static Optional<byte[]> rescue(NodeSettings settings, String name) {
+  public static Optional<byte[]> rescue(NodeConfiguration settings, String name) {
     var file = settings.data().resolve(name);
     var rescued =
         CHECKED.contains(name)
@@ -108,7 +108,7 @@ public final class VitalFiles {
    * Copies the files that a start has just opened, and so found to be right. Erases the copies of
    * secrets that the operator now keeps elsewhere.
    */
-  public static void protectOpened(NodeSettings settings, boolean authorityOpened) {
+  public static void protectOpened(NodeConfiguration settings, boolean authorityOpened) {
     var folder = settings.data();
     var opened = new ArrayList<>(List.of(RootKeys.CHECK_FILE, RAFT_PEER));
     if (authorityOpened) {
@@ -139,7 +139,7 @@ public final class VitalFiles {
     return ROOT_KEYS.contains(name) || name.equals(CREDENTIALS);
   }
 
-  private static boolean isInUse(String name, NodeSettings settings) {
+  private static boolean isInUse(String name, NodeConfiguration settings) {
     return switch (name) {
       case RootKeys.GENERATED_FILE -> settings.rootKey() instanceof RootKeySource.GeneratedFile;
       case RootKeys.SEALED_FILE -> settings.rootKey() instanceof RootKeySource.Passphrase;

@@ -5,7 +5,6 @@ import coffer.node.cluster.rotation.FolderBinding;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
-import coffer.node.config.NodeSettings;
 import coffer.node.folder.mirror.Home;
 import coffer.node.index.RowContents;
 import coffer.node.peer.placement.GroupDirectory;
@@ -51,13 +50,13 @@ public final class Digests {
   }
 
   /** The folder that the node ran from. The others have the latest writes only in their logs. */
-  private static NodeSettings home(List<Path> drives) {
+  private static NodeConfiguration home(List<Path> drives) {
     var paths = drives.stream().map(drive -> drive.toAbsolutePath().toString()).toList();
     var options = NodeOptions.ofFolder(paths.getFirst(), null, paths.subList(1, paths.size()));
-    return Home.find(NodeConfiguration.of(options, System.getenv()).settings());
+    return Home.find(NodeConfiguration.of(options, System.getenv()));
   }
 
-  private static void printRows(NodeSettings home, PrintStream out) {
+  private static void printRows(NodeConfiguration home, PrintStream out) {
     for (var group : List.of("region", GroupDirectory.OBJECTS, "zone")) {
       if (Files.isDirectory(home.data().resolve("index").resolve(group))) {
         var rows = rows(home, group, blob -> out.println("refers " + group + " " + blob));
@@ -71,7 +70,7 @@ public final class Digests {
    *
    * @param name of the group's folder
    */
-  public static RowContents rows(NodeSettings node, String name, Consumer<String> blobs) {
+  public static RowContents rows(NodeConfiguration node, String name, Consumer<String> blobs) {
     var data = node.data();
     var group =
         name.equals("zone") ? new Scope.Zone(DataFolder.openUnlocked(data).zone()).id() : name;

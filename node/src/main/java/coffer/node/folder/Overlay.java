@@ -7,7 +7,7 @@ import coffer.kms.rootkey.VitalFile;
 import coffer.kms.stage.Reason;
 import coffer.node.config.DataFolder;
 import coffer.node.config.MirrorPaths;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.StartException;
 import coffer.node.config.VitalFiles;
 import coffer.node.folder.part.Part;
@@ -42,12 +42,12 @@ public final class Overlay implements AutoCloseable {
   /** Transfers and RocksDB's diagnostics, which may be large and are not needed. */
   private static final String LEFT_OUT = "transfer|kept|lost\\+found|LOG.*|LOCK|.*\\.lock";
 
-  private final NodeSettings original;
+  private final NodeConfiguration original;
   private final ScratchFolder scratch;
   private final List<LockFile> locks = new ArrayList<>();
   private Optional<Path> memory = Optional.empty();
 
-  private Overlay(NodeSettings original, ScratchFolder scratch) {
+  private Overlay(NodeConfiguration original, ScratchFolder scratch) {
     this.original = original;
     this.scratch = scratch;
   }
@@ -62,7 +62,7 @@ public final class Overlay implements AutoCloseable {
   /**
    * Whether the folder of the settings has a standalone store. No other can run from an overlay.
    */
-  public static boolean isPossibleFor(NodeSettings settings) {
+  public static boolean isPossibleFor(NodeConfiguration settings) {
     return DataFolder.exists(settings.data())
         && settings.cluster().isEmpty()
         && !VitalFile.exists(settings.data().resolve("cluster"));
@@ -73,7 +73,7 @@ public final class Overlay implements AutoCloseable {
    *
    * @param folderOfCommands the folder at which commands will look for the node
    */
-  public static Overlay of(NodeSettings settings, Path folderOfCommands) {
+  public static Overlay of(NodeConfiguration settings, Path folderOfCommands) {
     if (!isPossibleFor(settings)) {
       throw new StartException(
           settings.data()
@@ -111,7 +111,7 @@ public final class Overlay implements AutoCloseable {
   }
 
   /** The settings with the overlay in place of the data folder. */
-  public NodeSettings settings() {
+  public NodeConfiguration settings() {
     return original.runningFrom(path());
   }
 

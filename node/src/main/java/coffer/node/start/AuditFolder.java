@@ -10,7 +10,7 @@ import coffer.kms.stage.Reason;
 import coffer.logfile.Rotation;
 import coffer.node.cluster.rotation.AuditKeys;
 import coffer.node.config.DataFolder;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.StartException;
 import java.io.IOException;
 import java.time.Clock;
@@ -39,7 +39,7 @@ public final class AuditFolder {
    *
    * @throws StartException when there is no data folder, or the root key is another one
    */
-  public static Report verify(NodeSettings settings) {
+  public static Report verify(NodeConfiguration settings) {
     var folder = DataFolder.openUnlocked(settings.data());
     try (var rootKey = RootKeys.open(settings.rootKey(), folder.path())) {
       return AuditVerification.verify(AuditKeys.log(folder), AuditKeys.of(folder, rootKey));

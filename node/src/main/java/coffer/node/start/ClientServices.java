@@ -32,7 +32,6 @@ import coffer.node.cluster.status.OverloadReport;
 import coffer.node.config.DataFolder;
 import coffer.node.config.EndpointSettings;
 import coffer.node.config.NodeConfiguration;
-import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.folder.host.HostSecrets;
 import coffer.node.folder.mirror.Mirrors;
@@ -96,7 +95,7 @@ final class ClientServices {
   /** After a start, requests come first. */
   private static final Duration SWEEP_DELAY_MAX = Duration.ofMinutes(10);
 
-  private final NodeSettings settings;
+  private final NodeConfiguration settings;
   private final EndpointSettings endpoint;
   private final Duration cutOffLimit;
 
@@ -115,24 +114,24 @@ final class ClientServices {
    * @param stopWith registers started services, to be stopped in reverse order
    */
   ClientServices(
-      NodeConfiguration configuration,
+      NodeConfiguration settings,
       Clock clock,
       NodeComponents base,
       Pacing pacing,
       BooleanSupplier ready,
       BiConsumer<String, AutoCloseable> stopWith) {
-    this.settings = configuration.settings();
-    this.endpoint = configuration.endpoint();
-    cutOffLimit = configuration.cutOffLimit();
+    this.settings = settings;
+    this.endpoint = settings.endpoint();
+    cutOffLimit = settings.cutOffLimit();
     this.clock = base.time().lead().over(clock);
     this.machineClock = clock;
     this.base = base;
     this.pacing = pacing;
-    this.simulatedZones = configuration.simulatedZones();
-    base.index().singleNodeZones().allow(configuration.singleNodeZones());
+    this.simulatedZones = settings.simulatedZones();
+    base.index().singleNodeZones().allow(settings.singleNodeZones());
     base.index().limitBucketsPerAccount(endpoint.bucketsPerAccount());
     this.declarations =
-        new NodeDeclarations(configuration.declarations(), base, settings.zone(), this::zones);
+        new NodeDeclarations(settings.declarations(), base, settings.zone(), this::zones);
     this.ready = () -> ready.getAsBoolean() && declarations.inPlace();
     this.stopWith = stopWith;
   }

@@ -13,7 +13,6 @@ import coffer.node.config.DataFolder;
 import coffer.node.config.DataFolder.Place;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
-import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.folder.host.HostSecrets;
 import coffer.node.folder.mirror.Home;
@@ -54,11 +53,10 @@ public final class ClusterFolder implements LocalCluster.Commands {
    *
    * @throws StartException when the folder belongs to another cluster
    */
-  public static ClusterToken init(NodeConfiguration configuration, Clock clock) {
-    var settings = configuration.settings();
+  public static ClusterToken init(NodeConfiguration settings, Clock clock) {
     var cluster =
         settings.cluster().orElseThrow(() -> new StartException("init needs --cluster-host"));
-    try (var home = Home.choose(settings, configuration.hostFolder(), Set.of())) {
+    try (var home = Home.choose(settings, settings.hostFolder(), Set.of())) {
       if (DataFolder.exists(settings.data())) {
         requireReachableBuckets(DataFolder.openUnlocked(settings.data()), settings.zone());
       }
@@ -69,7 +67,7 @@ public final class ClusterFolder implements LocalCluster.Commands {
       if (folder.place().filter(place -> !place.foundsRegion()).isPresent()) {
         throw new StartException("the data folder " + folder.path() + " has joined a cluster");
       }
-      var secrets = new HostSecrets(configuration.hostFolder(), settings, folder);
+      var secrets = new HostSecrets(settings.hostFolder(), settings, folder);
       try (var rootKey = secrets.openKey()) {
         ClusterAuthority.open(tls(folder.path()), rootKey, clock);
         secrets.credentials(rootKey);
@@ -100,12 +98,12 @@ public final class ClusterFolder implements LocalCluster.Commands {
   }
 
   /** Creates a join token for the cluster of a data folder, which a running node may be using. */
-  public static ClusterToken token(NodeSettings settings, Clock clock) {
+  public static ClusterToken token(NodeConfiguration settings, Clock clock) {
     return token(settings, TOKEN_VALIDITY, clock);
   }
 
   /** Creates a token that lasts for the given time. */
-  public static ClusterToken token(NodeSettings settings, Duration validity, Clock clock) {
+  public static ClusterToken token(NodeConfiguration settings, Duration validity, Clock clock) {
     var cluster = DataFolder.clusterIdOf(settings.data());
     try (var rootKey = RootKeys.open(settings.rootKey(), settings.data())) {
       var authority = ClusterAuthority.open(tls(settings.data()), rootKey, clock);
@@ -167,7 +165,7 @@ public final class ClusterFolder implements LocalCluster.Commands {
     return token(settings(NodeOptions.ofFolder(data.toString(), null)), clock);
   }
 
-  private NodeSettings settings(NodeOptions options) {
-    return NodeConfiguration.of(options, environment).settings();
+  private NodeConfiguration settings(NodeOptions options) {
+    return NodeConfiguration.of(options, environment);
   }
 }

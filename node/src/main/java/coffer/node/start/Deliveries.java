@@ -6,7 +6,7 @@ import coffer.http.observe.inventory.InventoryRun;
 import coffer.http.s3.encryption.EncryptionDecider;
 import coffer.kms.service.S3Keys;
 import coffer.metrics.Metrics;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.peer.placement.BucketHome;
 import coffer.store.bucket.Buckets;
 import coffer.store.object.Objects;
@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 
 /** What a node itself writes to buckets: access logs and inventory reports. */
 record Deliveries(
-    NodeSettings settings,
+    NodeConfiguration settings,
     NodeComponents base,
     Buckets buckets,
     Objects objects,
@@ -32,7 +32,7 @@ record Deliveries(
    * @param stopWith registers started services, to be stopped in reverse order
    */
   Deliveries(
-      NodeSettings settings,
+      NodeConfiguration settings,
       NodeComponents base,
       Buckets buckets,
       Objects objects,

@@ -1,7 +1,7 @@
 package coffer.node.start;
 
 import coffer.node.cluster.status.StatusPage;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.SharedSettings;
 import coffer.node.config.StartException;
 import coffer.node.peer.Member;
@@ -25,7 +25,7 @@ record EssentialSettings(Map<String, String> values) implements PeerHandler {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final EssentialSettings OF_EARLIER_RELEASE = new EssentialSettings(Map.of());
 
-  static EssentialSettings of(NodeSettings settings) {
+  static EssentialSettings of(NodeConfiguration settings) {
     return new EssentialSettings(SharedSettings.essential(settings));
   }
 

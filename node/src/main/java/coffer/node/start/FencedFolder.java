@@ -23,15 +23,14 @@ final class FencedFolder {
   private FencedFolder() {}
 
   /** Blocks, and only logs a failure, since the start has one of its own. */
-  static void eraseSecrets(NodeConfiguration configuration) {
-    var settings = configuration.settings();
+  static void eraseSecrets(NodeConfiguration settings) {
     try {
       if (new Fence(DataFolder.openUnlocked(settings.data())).refusal().isEmpty()) {
         return;
       }
       try (var folder = DataFolder.open(settings.data(), settings.zone());
           var access = ClusterAccess.open(settings, folder)) {
-        var secrets = new HostSecrets(configuration.hostFolder(), settings, folder);
+        var secrets = new HostSecrets(settings.hostFolder(), settings, folder);
         var key = access.rootKey();
         var erasure =
             new KeyErasure(

@@ -4,7 +4,7 @@ import coffer.http.observe.accesslog.AccessLog;
 import coffer.kms.stage.Reason;
 import coffer.node.config.AccessLogSettings;
 import coffer.node.config.DataFolder;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.RootCredentials;
 import coffer.node.config.StartException;
 import coffer.node.object.filesystem.ServedFolders;
@@ -47,7 +47,7 @@ final class JoinTrial {
   }
 
   /** Tries the port for clients, the configured accounts and the access log. */
-  static void tryClientSettings(NodeSettings settings, DataFolder folder, Clock clock) {
+  static void tryClientSettings(NodeConfiguration settings, DataFolder folder, Clock clock) {
     requireFree(settings.host(), settings.port());
     KeyServices.requireValidAccounts(
         settings,

@@ -6,7 +6,7 @@ import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.ClusterSettings;
 import coffer.node.config.DataFolder;
 import coffer.node.config.JoiningFolder;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.StartException;
 import coffer.node.folder.part.Part;
 import coffer.node.folder.part.StoreParts;
@@ -29,13 +29,13 @@ import org.slf4j.LoggerFactory;
  * that is lost or fenced. All checks come before the announcement, and the drives change hands
  * after it.
  */
-record Joining(NodeSettings settings, DataFolder folder, Fence fence, PeerEndpoint peering) {
+record Joining(NodeConfiguration settings, DataFolder folder, Fence fence, PeerEndpoint peering) {
   private static final Logger LOG = LoggerFactory.getLogger(Joining.class);
 
   /**
    * Gives a folder that is about to join the id that suits its drives. Call before it is opened.
    */
-  static void chooseId(NodeSettings settings, ClusterSettings.Join join) {
+  static void chooseId(NodeConfiguration settings, ClusterSettings.Join join) {
     var drives = new Adoption(settings.drives(), join.clusterId());
     JoiningFolder.identify(
         settings.data(),

@@ -36,7 +36,7 @@ import coffer.node.cluster.status.StatusPage;
 import coffer.node.cluster.status.StoreProbes;
 import coffer.node.config.DataFolder;
 import coffer.node.config.Exposure;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.StartException;
 import coffer.node.index.FeatureCheck;
 import coffer.node.object.lifecycle.LockedObjectKeys;
@@ -88,7 +88,7 @@ final class KeyServices {
   private static final Duration KEY_USES_INTERVAL = Duration.ofSeconds(30);
   private static final Duration CERTIFICATE_INTERVAL = Duration.ofHours(1);
 
-  private final NodeSettings settings;
+  private final NodeConfiguration settings;
   private final Clock clock;
   private final NodeComponents base;
   private final NodeKeys keys;
@@ -110,7 +110,7 @@ final class KeyServices {
    * @param stopWith registers started services, to be stopped in reverse order
    */
   KeyServices(
-      NodeSettings settings,
+      NodeConfiguration settings,
       Exposure exposure,
       Clock clock,
       NodeComponents base,
@@ -357,12 +357,12 @@ final class KeyServices {
     }
   }
 
-  static void requireValidAccounts(NodeSettings settings, Credentials rootCredentials) {
+  static void requireValidAccounts(NodeConfiguration settings, Credentials rootCredentials) {
     identities(accounts(settings, rootCredentials));
   }
 
   /** The configured accounts, including the root credentials. */
-  private static List<Account> accounts(NodeSettings settings, Credentials rootCredentials) {
+  private static List<Account> accounts(NodeConfiguration settings, Credentials rootCredentials) {
     var byId = new LinkedHashMap<String, Account>();
     byId.put(
         settings.account(), new Account(settings.account(), List.of(rootCredentials), List.of()));

@@ -8,9 +8,7 @@ import coffer.node.cluster.join.ClusterKey;
 import coffer.node.cluster.recover.Fence;
 import coffer.node.config.ClusterSettings;
 import coffer.node.config.DataFolder;
-import coffer.node.config.HostFolder;
 import coffer.node.config.NodeConfiguration;
-import coffer.node.config.NodeSettings;
 import coffer.node.config.RememberedStore;
 import coffer.node.config.RootCredentials;
 import coffer.node.config.StartException;
@@ -95,20 +93,15 @@ public final class Node implements AutoCloseable {
   private final BooleanSupplier stopRequested;
 
   private Node(
-      Home home,
-      NodeConfiguration given,
-      Clock clock,
-      Runnable restart,
-      Runnable displaced,
-      BooleanSupplier stopRequested) {
+      Home home, Clock clock, Runnable restart, Runnable displaced, BooleanSupplier stopRequested) {
     this.stopRequested = stopRequested;
     this.displaced = displaced;
     this.home = home;
 
-    this.configuration = given.with(home.settings());
+    this.configuration = home.settings();
     this.clock = clock;
     this.restart = restart;
-    this.drain = new Drain(given.endpoint().drain());
+    this.drain = new Drain(configuration.endpoint().drain());
   }
 
   /**
@@ -134,20 +127,13 @@ public final class Node implements AutoCloseable {
         () -> start(expected, clock, restart, () -> {}, () -> true), with -> with.node().folder());
   }
 
-  /** Starts a node with the defaults of the settings that only {@link NodeConfiguration} has. */
-  public static Started start(NodeSettings settings, Clock clock, Runnable restart) {
-    return start(NodeConfiguration.of(settings), clock, restart);
-  }
-
-  /** Starts the node through which a restore fills its folder. This is not part of the Java API. */
-  public static Node startToRestore(NodeSettings settings, HostFolder host, Clock clock) {
-    var configuration = NodeConfiguration.of(settings).withHostFolder(host);
+  /** Starts the node through which a restore fills its folder. */
+  public static Node startToRestore(NodeConfiguration configuration, Clock clock) {
     return start(
-            settings,
-            host,
+            configuration.forRestore(),
             Optional.empty(),
             () -> true,
-            home -> new Node(home, configuration, clock, () -> {}, () -> {}, () -> false))
+            home -> new Node(home, clock, () -> {}, () -> {}, () -> false))
         .node();
   }
 
@@ -161,19 +147,17 @@ public final class Node implements AutoCloseable {
       Runnable restart,
       Runnable displaced,
       BooleanSupplier giveUp) {
-    var settings = configuration.settings();
-    LateMounts.await(settings);
-    DataFolder.requireNoRestore(settings.data());
+    LateMounts.await(configuration);
+    DataFolder.requireNoRestore(configuration.data());
     var exposure = configuration.endpoint().exposure();
     if (exposure.tlsByDefault()) {
-      exposure.requireSameProtocol(Home.find(settings).data(), settings.host());
+      exposure.requireSameProtocol(Home.find(configuration).data(), configuration.host());
     }
     return start(
-        settings,
-        configuration.hostFolder(),
+        configuration,
         Optional.empty(),
         giveUp,
-        home -> new Node(home, configuration, clock, restart, displaced, () -> false));
+        home -> new Node(home, clock, restart, displaced, () -> false));
   }
 
   /**
@@ -182,20 +166,18 @@ public final class Node implements AutoCloseable {
    *
    * @param stopRequested ends the wait for the disk or for a leader, which would hold up the stop
    */
-  Started startAgain(NodeSettings given, BooleanSupplier stopRequested) {
+  Started startAgain(NodeConfiguration given, BooleanSupplier stopRequested) {
     var added = lastDrives.stream().filter(path -> !path.equals(given.data().normalize()));
     var all = Stream.concat(given.drives().stream(), added).distinct().toList();
     return start(
         given.withDrives(all),
-        configuration.hostFolder(),
         store,
         stopRequested,
-        next -> new Node(next, configuration, clock, restart, displaced, stopRequested));
+        next -> new Node(next, clock, restart, displaced, stopRequested));
   }
 
   private static Started start(
-      NodeSettings settings,
-      HostFolder host,
+      NodeConfiguration settings,
       Optional<String> earlier,
       BooleanSupplier giveUp,
       Function<Home, Node> create) {
@@ -204,7 +186,7 @@ public final class Node implements AutoCloseable {
     var damaged = new HashSet<Path>();
     boolean ranOutOfRoom = false;
     while (true) {
-      var node = create.apply(Home.chooseEvenIfReadOnly(settings, host, damaged));
+      var node = create.apply(Home.chooseEvenIfReadOnly(settings, settings.hostFolder(), damaged));
       try {
         return node.start(earlier, ranOutOfRoom);
       } catch (RuntimeException failed) {
@@ -238,7 +220,7 @@ public final class Node implements AutoCloseable {
 
   /** The folder with its keys, log and index: the data folder, or a mirror of it. */
   public Path folder() {
-    return configuration.settings().data();
+    return configuration.data();
   }
 
   /** The workers that have not ended. Never blocks. */
@@ -369,9 +351,7 @@ public final class Node implements AutoCloseable {
           "watch of the root key's seal", new SealWatch(seal, opened, mirrors, () -> !restarting));
     }
     base.others().ifPresent(others -> stopWith("new leadership", () -> resignAgain(others)));
-    var services =
-        new ClientServices(
-            configuration.with(settings), clock, base, pacing, () -> ready, this::stopWith);
+    var services = new ClientServices(settings, clock, base, pacing, () -> ready, this::stopWith);
     declarations = Optional.of(services.declarations());
     var port = services.serve(folder, rootKey, secrets, credentials, mirrors, drain);
     base.others().ifPresent(others -> others.listensAt(port));
@@ -433,7 +413,7 @@ public final class Node implements AutoCloseable {
   }
 
   /** The settings with a folder that can be written: the node's own, or an overlay of it. */
-  private NodeSettings writableSettings(boolean full) {
+  private NodeConfiguration writableSettings(boolean full) {
     boolean readOnly = Overlay.isNeededFor(folder());
     if (!readOnly && !full) {
       VitalFiles.mendSecretsInUse(home.settings());
@@ -490,9 +470,9 @@ public final class Node implements AutoCloseable {
   }
 
   private StoreParts checkedParts(DataFolder folder) {
-    var settings = configuration.settings();
-    var parts = StoreParts.of(folder, settings.rootKey(), clock);
-    if (!parts.flaws().stream().allMatch(flaw -> Refill.canRefill(flaw, folder, settings.zone()))) {
+    var parts = StoreParts.of(folder, configuration.rootKey(), clock);
+    if (!parts.flaws().stream()
+        .allMatch(flaw -> Refill.canRefill(flaw, folder, configuration.zone()))) {
       throw parts.refusal(parts.flaws());
     }
     return parts;

@@ -7,7 +7,7 @@ import coffer.http.observe.audit.AuditRecords;
 import coffer.node.admin.AdminSocket;
 import coffer.node.admin.PeerForwarding;
 import coffer.node.config.DataFolder;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import java.nio.file.Path;
 import java.util.function.BiConsumer;
 
@@ -17,7 +17,7 @@ final class NodeAdmin {
 
   /** Creates the API, to which the node's parts add their operations. */
   static AdminApi create(
-      NodeSettings settings, DataFolder folder, NodeComponents base, AuditRecords audit) {
+      NodeConfiguration settings, DataFolder folder, NodeComponents base, AuditRecords audit) {
     var nodes =
         base.others()
             .<AdminNodes>map(

@@ -9,7 +9,7 @@ import coffer.node.cluster.authority.AuthorityRotation;
 import coffer.node.cluster.authority.RotationMember;
 import coffer.node.cluster.status.TrustHealth;
 import coffer.node.config.DataFolder;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.folder.mirror.Mirrors;
 import coffer.node.index.FeatureCheck;
 import coffer.node.peer.Member;
@@ -40,7 +40,7 @@ final class NodeAuthority {
 
   static AuthorityRotation addTo(
       AdminApi admin,
-      NodeSettings settings,
+      NodeConfiguration settings,
       NodeComponents base,
       RootKey rootKey,
       Optional<Mirrors> mirrors) {
@@ -79,7 +79,7 @@ final class NodeAuthority {
     return rotation;
   }
 
-  private static boolean isUsedByClients(NodeSettings settings) {
+  private static boolean isUsedByClients(NodeConfiguration settings) {
     return settings.tls() && settings.clients().certificate().isEmpty();
   }
 

@@ -5,7 +5,7 @@ import coffer.kms.rootkey.RootKey;
 import coffer.node.backup.service.BackupService;
 import coffer.node.config.DataFolder;
 import coffer.node.config.MirrorPaths;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.RootCredentials;
 import coffer.node.folder.part.Part;
 import coffer.node.index.IndexNode;
@@ -24,7 +24,7 @@ final class NodeBackups {
    * @param kept the root credentials, if Coffer made them
    */
   static BackupService start(
-      NodeSettings settings,
+      NodeConfiguration settings,
       DataFolder folder,
       NodeComponents base,
       RootKey rootKey,
@@ -38,7 +38,7 @@ final class NodeBackups {
   }
 
   private static BackupService start(
-      NodeSettings settings,
+      NodeConfiguration settings,
       DataFolder folder,
       NodeComponents base,
       RootKey rootKey,
@@ -71,7 +71,7 @@ final class NodeBackups {
   }
 
   /** Those of other nodes are known by their access points. */
-  private static List<String> servedFolders(NodeSettings settings, IndexNode index) {
+  private static List<String> servedFolders(NodeConfiguration settings, IndexNode index) {
     var places = new TreeMap<String, String>();
     new AccessPoints(index.keyRing(), index::requireAccessPoints)
         .list(settings.account(), "")

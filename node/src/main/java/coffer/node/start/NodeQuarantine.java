@@ -1,6 +1,6 @@
 package coffer.node.start;
 
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.index.GroupBlobLists;
 import coffer.node.index.IndexNode;
 import coffer.node.runtime.clock.SteadyClock;
@@ -15,7 +15,7 @@ final class NodeQuarantine {
   private NodeQuarantine() {}
 
   static KeptQuarantine start(
-      NodeSettings settings, IndexNode index, LocalBlobs disk, Clock clock, Workers workers) {
+      NodeConfiguration settings, IndexNode index, LocalBlobs disk, Clock clock, Workers workers) {
     return new KeptQuarantine(
         settings.data(),
         disk,

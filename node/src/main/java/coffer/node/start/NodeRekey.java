@@ -5,7 +5,7 @@ import coffer.kms.rootkey.RootKey;
 import coffer.node.cluster.authority.AuthorityRotation;
 import coffer.node.cluster.authority.RotationRequest;
 import coffer.node.cluster.credentials.Rotation;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.rekey.LeakedKeys;
 import coffer.node.rekey.NodeSteps;
 import coffer.node.rekey.RekeyEvent;
@@ -22,7 +22,7 @@ import java.util.TreeMap;
 
 /** Assembles the operations that close a leak. */
 record NodeRekey(
-    NodeSettings settings,
+    NodeConfiguration settings,
     NodeComponents base,
     KeyServices keys,
     RootKey rootKey,

@@ -47,7 +47,7 @@ public final class NodeSupervisor implements AutoCloseable {
     this.onFenced = onFenced;
     this.configuration = configuration;
     this.clock = clock;
-    data = configuration.settings().data();
+    data = configuration.data();
   }
 
   /**
@@ -65,7 +65,7 @@ public final class NodeSupervisor implements AutoCloseable {
     node = Optional.of(started.node());
     standalone = started.node().isStandalone();
     // Clients know the port of the first start, which any free one was.
-    configuration = configuration.with(configuration.settings().withPort(started.port()));
+    configuration = configuration.withPort(started.port());
     return started;
   }
 
@@ -107,7 +107,7 @@ public final class NodeSupervisor implements AutoCloseable {
    */
   private boolean started(int attempt) {
     try {
-      supervise(node.orElseThrow().startAgain(configuration.settings(), () -> closed));
+      supervise(node.orElseThrow().startAgain(configuration, () -> closed));
       return true;
     } catch (RuntimeException failed) {
       var fencing = fencing();

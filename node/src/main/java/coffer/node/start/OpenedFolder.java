@@ -7,7 +7,7 @@ import coffer.node.cluster.layout.Layouts;
 import coffer.node.cluster.rotation.FolderBinding;
 import coffer.node.cluster.rotation.FolderRotation;
 import coffer.node.config.DataFolder;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.StartException;
 import coffer.node.folder.host.HostSecrets;
 import coffer.node.folder.part.Part;
@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * @param restart see {@link Node#start}
  */
 record OpenedFolder(
-    NodeSettings settings,
+    NodeConfiguration settings,
     Path dataFolder,
     Path home,
     DriveGuard guard,

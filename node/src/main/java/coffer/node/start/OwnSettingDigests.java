@@ -3,7 +3,7 @@ package coffer.node.start;
 import coffer.kms.rootkey.RootKey;
 import coffer.node.cluster.status.SettingDigests;
 import coffer.node.config.EndpointSettings;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.SharedSettings;
 import coffer.store.identity.ConfiguredIdentities.Credentials;
 import org.jspecify.annotations.Nullable;
@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
  * root key that all nodes have are rotated, which needs no restart. Thread-safe.
  */
 final class OwnSettingDigests {
-  private final NodeSettings settings;
+  private final NodeConfiguration settings;
   private final EndpointSettings endpoint;
   private byte[] key;
   private @Nullable Computed last;
 
   private record Computed(Credentials root, SettingDigests digests) {}
 
-  OwnSettingDigests(NodeSettings settings, EndpointSettings endpoint, RootKey rootKey) {
+  OwnSettingDigests(NodeConfiguration settings, EndpointSettings endpoint, RootKey rootKey) {
     this.settings = settings;
     this.endpoint = endpoint;
     synchronized (this) {

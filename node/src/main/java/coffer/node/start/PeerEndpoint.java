@@ -9,7 +9,7 @@ import coffer.node.cluster.status.ClusterStatusSource;
 import coffer.node.config.ClusterSettings;
 import coffer.node.config.DataFolder;
 import coffer.node.config.DataFolder.Place;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.StartException;
 import coffer.node.folder.part.Part;
 import coffer.node.index.Announcement;
@@ -103,7 +103,7 @@ final class PeerEndpoint implements AutoCloseable {
    * @param requests the threads of requests
    */
   static PeerEndpoint start(
-      NodeSettings settings,
+      NodeConfiguration settings,
       DataFolder folder,
       Fence fence,
       ClusterAuthority authority,
@@ -402,7 +402,7 @@ final class PeerEndpoint implements AutoCloseable {
   }
 
   /** The first of the node's cluster ports, unresolved. */
-  static InetSocketAddress address(NodeSettings settings, Optional<Place> kept) {
+  static InetSocketAddress address(NodeConfiguration settings, Optional<Place> kept) {
     var host =
         settings.cluster().map(given -> given.host()).or(() -> kept.map(Place::host)).orElseThrow();
     int port =

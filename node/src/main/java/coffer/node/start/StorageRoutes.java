@@ -12,7 +12,7 @@ import coffer.node.admin.storage.QuarantineRoutes;
 import coffer.node.admin.storage.StopRoutes;
 import coffer.node.cluster.health.NodeHealth;
 import coffer.node.cluster.status.ClusterStatus;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.storage.drive.RemoteFolders;
 import coffer.node.storage.quarantine.Quarantine;
 import java.util.function.Supplier;
@@ -23,7 +23,7 @@ final class StorageRoutes {
 
   static void addTo(
       AdminApi api,
-      NodeSettings settings,
+      NodeConfiguration settings,
       NodeComponents base,
       NodeHealth health,
       Quarantine quarantine) {

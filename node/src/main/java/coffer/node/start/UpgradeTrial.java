@@ -1,7 +1,7 @@
 package coffer.node.start;
 
 import coffer.node.config.DataFolder;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import java.time.Clock;
 
 /**
@@ -17,7 +17,7 @@ final class UpgradeTrial {
    * @param isMember whether the node will open the ports of a cluster
    * @throws coffer.node.config.StartException as the start would
    */
-  static void run(NodeSettings settings, DataFolder folder, boolean isMember, Clock clock) {
+  static void run(NodeConfiguration settings, DataFolder folder, boolean isMember, Clock clock) {
     JoinTrial.tryClientSettings(settings, folder, clock);
     if (isMember) {
       var first = PeerEndpoint.address(settings, folder.place());

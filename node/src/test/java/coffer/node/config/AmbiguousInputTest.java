@@ -81,7 +81,7 @@ final class AmbiguousInputTest {
   void plainServeRefusesItTooAndTakesTheLastOfOtherOptions() {
     refusal(() -> ServeCommand.parsePlain(List.of("serve", "--data", "a", "--data", "b")));
     var options = NodeOptions.parsePlain(List.of("--port", "1", "--port", "2")).orElseThrow();
-    assertEquals(2, NodeSettings.of(options, Map.of()).port());
+    assertEquals(2, NodeConfiguration.of(options, Map.of()).port());
   }
 
   @ParameterizedTest
@@ -123,9 +123,9 @@ final class AmbiguousInputTest {
     assertEquals(home.resolve("coffer.conf"), options.config().orElseThrow());
   }
 
-  private NodeSettings read(String text) throws IOException {
+  private NodeConfiguration read(String text) throws IOException {
     var file = Files.writeString(folder.resolve("coffer.conf"), text);
-    return NodeSettings.of(NodeOptions.parse("--config", file.toString()), Map.of());
+    return NodeConfiguration.of(NodeOptions.parse("--config", file.toString()), Map.of());
   }
 
   private static String refusal(Executable start) {

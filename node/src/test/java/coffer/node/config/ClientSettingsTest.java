@@ -24,10 +24,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class ClientSettingsTest {
   @TempDir Path folder;
 
-  private NodeSettings read(String text, String... options) throws IOException {
+  private NodeConfiguration read(String text, String... options) throws IOException {
     var words = new ArrayList<>(List.of(options));
     words.addAll(List.of("--config", Files.writeString(folder.resolve("c"), text).toString()));
-    return NodeSettings.of(NodeOptions.parsePlain(words).orElseThrow(), Map.of());
+    return NodeConfiguration.of(NodeOptions.parsePlain(words).orElseThrow(), Map.of());
   }
 
   @Test
@@ -90,16 +90,8 @@ final class ClientSettingsTest {
     var wrong = Map.of("COFFER_DRAIN_DELAY", "2d");
     assertEquals(
         "the environment: COFFER_DRAIN_DELAY = 2d: expected at most 24h",
-        assertThrows(StartException.class, () -> NodeSettings.of(options, wrong)).getMessage());
-  }
-
-  @Test
-  void releasedRecordRefusesSettingsThatItWouldLose() throws IOException {
-    for (var text : List.of("drain.delay = 1s", "region-aliases = [auto]")) {
-      var refused = assertThrows(StartException.class, () -> read(text));
-      assertTrue(String.valueOf(refused.getMessage()).contains("Call NodeConfiguration.of"));
-    }
-    assertEquals(read(""), read("drain.timeout = 10s"));
+        assertThrows(StartException.class, () -> NodeConfiguration.of(options, wrong))
+            .getMessage());
   }
 
   @Test

@@ -72,11 +72,11 @@ final class ClusterIdFileTest {
     return folder.resolve("cluster-id");
   }
 
-  private NodeSettings settings(String data, String... more) {
+  private NodeConfiguration settings(String data, String... more) {
     var words =
         Stream.of(
             "--data", folder.resolve(data).toString(), "--cluster-id-file", file().toString());
-    return NodeSettings.of(
+    return NodeConfiguration.of(
         NodeOptions.parse(Stream.concat(words, Stream.of(more)).toArray(String[]::new)), Map.of());
   }
 }

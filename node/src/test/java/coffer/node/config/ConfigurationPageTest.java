@@ -134,8 +134,8 @@ final class ConfigurationPageTest {
   }
 
   private static void assertShowsTheDefaults(Path file) {
-    var shown = configuration("--config", file.toString()).settings();
-    var defaults = configuration().settings();
+    var shown = configuration("--config", file.toString());
+    var defaults = configuration();
     assertEquals(defaults.host(), shown.host());
     assertEquals(defaults.port(), shown.port());
     assertEquals(defaults.zone(), shown.zone());

@@ -22,7 +22,7 @@ final class DriveFoldersTest {
   private List<Path> drives(String file, String variable, String... options) throws IOException {
     var config = Files.writeString(folder.resolve("coffer.conf"), file).toString();
     var words = Stream.concat(Stream.of("--data", "/d/0", "--config", config), Stream.of(options));
-    return NodeSettings.of(
+    return NodeConfiguration.of(
             NodeOptions.parsePlain(words.toList()).orElseThrow(), Map.of("COFFER_DRIVES", variable))
         .withPort(1)
         .drives();

@@ -62,7 +62,7 @@ final class ExposureTest {
   void portBeyondLoopbackHasTlsUnlessTheOperatorSaysOtherwise(
       String text, String options, boolean tls, boolean byDefault) throws IOException {
     var all = read(text, options);
-    assertEquals(tls, all.settings().tls());
+    assertEquals(tls, all.tls());
     assertEquals(byDefault, all.endpoint().exposure().tlsByDefault());
   }
 
@@ -83,8 +83,7 @@ final class ExposureTest {
   })
   void monitoringIsOpenOnlyToThisMachineByDefault(String text, OpenTo expected) throws IOException {
     var all = read(text, "");
-    assertEquals(
-        expected, all.endpoint().exposure().monitoring(all.settings().clients().monitoring()));
+    assertEquals(expected, all.endpoint().exposure().monitoring(all.clients().monitoring()));
   }
 
   @Test

@@ -49,7 +49,7 @@ final class HostFolderTest {
     var drive = Files.createDirectory(folder.resolve("drive"));
     var link = Files.createSymbolicLink(folder.resolve("link"), drive);
     var options = NodeOptions.parse("--data=" + folder.resolve("data"), "--drive=" + drive);
-    var settings = NodeSettings.of(options, Map.of());
+    var settings = NodeConfiguration.of(options, Map.of());
     for (var within : List.of(settings.data(), drive.resolve("a/b"), link.resolve("new"))) {
       assertRefused("is within", () -> HostFolder.at(within).requireApartFrom(settings));
     }

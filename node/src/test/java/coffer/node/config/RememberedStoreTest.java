@@ -47,7 +47,7 @@ final class RememberedStoreTest {
   }
 
   private Optional<String> expected(RememberedStore remembered) {
-    return remembered.configuration().settings().store();
+    return remembered.configuration().store();
   }
 
   @ParameterizedTest

@@ -24,10 +24,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class SealSettingsTest {
   @TempDir Path folder;
 
-  private NodeSettings read(String text, Map<String, String> environment) {
+  private NodeConfiguration read(String text, Map<String, String> environment) {
     try {
       var file = Files.writeString(folder.resolve("coffer.conf"), text);
-      return NodeSettings.of(NodeOptions.parse("--config", file.toString()), environment);
+      return NodeConfiguration.of(NodeOptions.parse("--config", file.toString()), environment);
     } catch (IOException failed) {
       throw new IllegalStateException(failed);
     }

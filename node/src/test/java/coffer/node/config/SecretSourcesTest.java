@@ -31,10 +31,9 @@ final class SecretSourcesTest {
     return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("r--r-----"));
   }
 
-  private NodeSettings read(String text, Map<String, String> environment) throws IOException {
+  private NodeConfiguration read(String text, Map<String, String> environment) throws IOException {
     var file = Files.writeString(folder.resolve("coffer.conf"), text);
-    return NodeConfiguration.of(NodeOptions.parse("--config", file.toString()), environment)
-        .settings();
+    return NodeConfiguration.of(NodeOptions.parse("--config", file.toString()), environment);
   }
 
   @Test

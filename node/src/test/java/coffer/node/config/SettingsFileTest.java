@@ -23,12 +23,12 @@ final class SettingsFileTest {
 
   @TempDir Path folder;
 
-  private NodeSettings read(byte[] content) throws IOException {
+  private NodeConfiguration read(byte[] content) throws IOException {
     var file = Files.write(folder.resolve("coffer.conf"), content);
-    return NodeSettings.of(NodeOptions.parse("--config", file.toString()), Map.of());
+    return NodeConfiguration.of(NodeOptions.parse("--config", file.toString()), Map.of());
   }
 
-  private NodeSettings read(String text) throws IOException {
+  private NodeConfiguration read(String text) throws IOException {
     return read(text.getBytes(StandardCharsets.UTF_8));
   }
 
@@ -56,7 +56,7 @@ final class SettingsFileTest {
   void overriddenSettingIsValidated() throws IOException {
     var file = Files.writeString(folder.resolve("coffer.conf"), "port = abc").toString();
     var line = NodeOptions.parse("--config", file, "--port", "9001");
-    assertThrows(StartException.class, () -> NodeSettings.of(line, Map.of()));
+    assertThrows(StartException.class, () -> NodeConfiguration.of(line, Map.of()));
   }
 
   @Test
@@ -145,11 +145,11 @@ final class SettingsFileTest {
   void acceptsVariablesWithQuotesAndLineBreaks() {
     var line = NodeOptions.parse();
     assertEquals(
-        "eu-west-1", NodeSettings.of(line, Map.of("COFFER_REGION", "eu-west-1\r")).region());
+        "eu-west-1", NodeConfiguration.of(line, Map.of("COFFER_REGION", "eu-west-1\r")).region());
     var others = Map.of("COFFER_PORT", "tcp://10.0.0.1:9000", "COFFER_SERVICE_HOST", "10.0.0.1");
-    assertEquals(9000, NodeSettings.of(line, others).port());
+    assertEquals(9000, NodeConfiguration.of(line, others).port());
     var misspelt = Map.of("COFFER_ROOT_PASSPHRASSE", "hunter2");
-    var refused = assertThrows(StartException.class, () -> NodeSettings.of(line, misspelt));
+    var refused = assertThrows(StartException.class, () -> NodeConfiguration.of(line, misspelt));
     assertEquals(
         "unknown variable COFFER_ROOT_PASSPHRASSE: did you mean COFFER_ROOT_PASSPHRASE?",
         refused.getMessage());

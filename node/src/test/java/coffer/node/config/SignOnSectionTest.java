@@ -28,7 +28,7 @@ final class SignOnSectionTest {
         "sign-on { issuer = \"https://id.example.com/\", client-id = c, roles = [r]\n%s\n}"
             .formatted(more);
     var file = Files.writeString(folder.resolve("coffer.conf"), text).toString();
-    return NodeSettings.of(NodeOptions.parse("--config", file), Map.of())
+    return NodeConfiguration.of(NodeOptions.parse("--config", file), Map.of())
         .clients()
         .signOn()
         .orElseThrow();

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
-import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.runtime.Folders;
 import java.io.IOException;
@@ -49,7 +48,7 @@ final class NodeSupervisorIT {
   void restartFindsAddedDrivesAndNeverCreatesAStore() throws IOException {
     var data = folder.resolve("data");
     var added = folder.resolve("added");
-    var settings = NodeSettings.of(NodeOptions.parse("--data=" + data, "--port=0"), Map.of());
+    var settings = NodeConfiguration.of(NodeOptions.parse("--data=" + data, "--port=0"), Map.of());
     Node.start(settings.withDrives(List.of(added)), Clock.systemUTC(), () -> {}).node().close();
     var first = Node.start(settings, Clock.systemUTC(), () -> {}).node();
     first.close();

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.clients.FreePorts;
 import coffer.node.admin.AdminClient;
 import coffer.node.admin.WorkerRoutes;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
-import coffer.node.config.NodeSettings;
 import coffer.worker.WorkerStatus;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,7 +43,7 @@ final class NodeWorkersIT {
   private void check(String options, String... expected) throws InterruptedException {
     var words = new ArrayList<>(List.of("--data=" + root.resolve("data"), "--port=0"));
     words.addAll(List.of(options.split(" ")));
-    var settings = NodeSettings.of(NodeOptions.parse(words.toArray(String[]::new)), Map.of());
+    var settings = NodeConfiguration.of(NodeOptions.parse(words.toArray(String[]::new)), Map.of());
     var node = Node.start(settings, Clock.systemUTC(), () -> {}).node();
     try (node;
         var admin = AdminClient.ofFolder(node.folder())) {

@@ -50,9 +50,7 @@ public final class SimulatedCluster {
     Time.require("the first node starts", JOIN_MAX, first::absence);
     // Nodes join with this token throughout the run.
     var day = Duration.ofDays(1);
-    var token =
-        first.ask(
-            _ -> ClusterFolder.token(first.configuration().settings(), day, Clock.systemUTC()));
+    var token = first.ask(_ -> ClusterFolder.token(first.configuration(), day, Clock.systemUTC()));
     invitation = List.of("--cluster-id", token.clusterId(), "--token", token.token());
     while (nodes.size() < setup.nodes()) {
       add(random);

@@ -93,7 +93,7 @@ final class LostQuorum implements Operator {
   private SimulatedNode recover(SimulatedNode survivor) {
     return survivor.run(
         _ -> {
-          Recovery.run(survivor.configuration().settings(), WAIT, this);
+          Recovery.run(survivor.configuration(), WAIT, this);
           return survivor;
         });
   }

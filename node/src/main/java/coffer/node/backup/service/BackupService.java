@@ -4,7 +4,7 @@ import coffer.audit.AuditHolder;
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.stage.Reason;
 import coffer.kms.stage.StageFailure;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.FolderSocket;
 import coffer.node.peer.Members;
@@ -95,7 +95,7 @@ public final class BackupService implements PeerHandler, AutoCloseable {
       Path data,
       String cluster,
       String id,
-      NodeSettings settings,
+      NodeConfiguration settings,
       Supplier<List<String>> servedFolders,
       IndexNode index,
       BlobStore blobs,

@@ -4,7 +4,7 @@ import coffer.kms.key.KeyStates;
 import coffer.node.backup.format.Manifest;
 import coffer.node.backup.service.NodeCall.FoundBucket;
 import coffer.node.backup.service.NodeCall.OpenBucket;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.index.IndexNode;
 import coffer.node.index.KeyRestore;
 import coffer.node.index.salvage.LostAndFound;
@@ -87,7 +87,7 @@ record RestoredBuckets(IndexNode index) {
   }
 
   /** Creates a bucket under the id that orphaned objects have, and returns its name. */
-  String adopt(NodeCall.AdoptObjects call, NodeSettings settings) throws IOException {
+  String adopt(NodeCall.AdoptObjects call, NodeConfiguration settings) throws IOException {
     var bucket =
         new LostAndFound(settings.account(), settings.region(), Instant.ofEpochMilli(call.millis()))
             .bucket(index.directory().scopeOf(call.group()).id(), call.bucketId());

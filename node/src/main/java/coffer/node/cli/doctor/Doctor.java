@@ -4,7 +4,6 @@ import coffer.kms.stage.Reason;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeConfiguration;
-import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.folder.mirror.Home;
 import coffer.node.runtime.machine.Machine;
@@ -24,14 +23,8 @@ public final class Doctor {
   private Doctor() {}
 
   /** Runs the checks; takes a few seconds. */
-  public static List<Finding> examine(NodeSettings configured) {
-    return examine(NodeConfiguration.of(configured));
-  }
-
-  /** Runs the checks, also those of the settings that {@link NodeSettings} lacks. */
-  public static List<Finding> examine(NodeConfiguration configuration) {
-    var configured = configuration.settings();
-    var exposure = configuration.endpoint().exposure();
+  public static List<Finding> examine(NodeConfiguration configured) {
+    var exposure = configured.endpoint().exposure();
     var settings = Home.find(configured);
     var findings = new ArrayList<>(MachineChecks.of(MachineFacts.read()));
     findings.add(Finding.ok("sizes", "for " + Machine.here().describe(settings.indexCache())));
@@ -45,7 +38,7 @@ public final class Doctor {
     } catch (StartException unstated) {
       findings.add(Finding.problem("tls", Reason.of(unstated)));
     }
-    findings.add(FolderChecks.hostFolder(configuration, settings.data()));
+    findings.add(FolderChecks.hostFolder(configured, settings.data()));
     var data = settings.data().toAbsolutePath();
     try {
       findings.addAll(DiskChecks.of(DiskFacts.measure(existing(data))));

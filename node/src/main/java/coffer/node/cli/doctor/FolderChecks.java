@@ -8,7 +8,6 @@ import coffer.kms.rootkey.RootKeys;
 import coffer.kms.stage.Reason;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeConfiguration;
-import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.folder.host.HostSecrets;
 import coffer.node.folder.mirror.Home;
@@ -37,7 +36,7 @@ final class FolderChecks {
   /**
    * @param user who runs this program
    */
-  static List<Finding> of(NodeSettings settings, String user) throws IOException {
+  static List<Finding> of(NodeConfiguration settings, String user) throws IOException {
     var data = settings.data();
     var findings = new ArrayList<Finding>();
     findings.add(access(data, user));
@@ -80,7 +79,7 @@ final class FolderChecks {
       if (Files.isReadable(home.resolve("identity"))) {
         host = host.orLinkedFrom(DataFolder.openUnlocked(home));
       }
-      host.requireApartFrom(configuration.settings());
+      host.requireApartFrom(configuration);
       var nearest = Doctor.existing(host.path());
       return Files.isDirectory(nearest) && Files.isWritable(nearest)
           ? Finding.ok(subject, host.path().toString())
@@ -92,7 +91,7 @@ final class FolderChecks {
   }
 
   /** A folder without a store is a problem if the drives show that its disk is not mounted. */
-  static Finding withoutStore(NodeSettings settings, Finding ifNew) {
+  static Finding withoutStore(NodeConfiguration settings, Finding ifNew) {
     try {
       Home.requireWholeOrNew(settings);
       return ifNew;
@@ -127,7 +126,7 @@ final class FolderChecks {
     return Finding.warning(SUBJECT, "other users may read it (" + mode + "): chmod 700 " + data);
   }
 
-  private static Finding rootKey(NodeSettings settings) {
+  private static Finding rootKey(NodeConfiguration settings) {
     var subject = "root key";
     if (!Files.exists(settings.data().resolve(RootKeys.CHECK_FILE))) {
       return Finding.ok(subject, "none yet");
@@ -160,7 +159,7 @@ final class FolderChecks {
     }
   }
 
-  private static Optional<Path> driveBeside(Path file, NodeSettings settings) {
+  private static Optional<Path> driveBeside(Path file, NodeConfiguration settings) {
     return Stream.concat(Stream.of(settings.data()), settings.drives().stream())
         .filter(drive -> shareFileSystem(file, drive))
         .findFirst();

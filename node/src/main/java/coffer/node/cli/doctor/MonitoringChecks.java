@@ -2,7 +2,7 @@ package coffer.node.cli.doctor;
 
 import coffer.kms.stage.Reason;
 import coffer.node.config.Exposure;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.StartException;
 
 /** The check of who can read a node's status and metrics. */
@@ -11,7 +11,7 @@ final class MonitoringChecks {
 
   private MonitoringChecks() {}
 
-  static Finding of(NodeSettings settings, Exposure exposure) {
+  static Finding of(NodeConfiguration settings, Exposure exposure) {
     var monitoring = settings.clients().monitoring();
     try {
       var _ = monitoring.readToken();

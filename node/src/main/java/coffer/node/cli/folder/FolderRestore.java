@@ -13,7 +13,7 @@ import coffer.node.backup.service.NodeSecrets;
 import coffer.node.config.DataFolder;
 import coffer.node.config.ExposedSecrets;
 import coffer.node.config.HostFolder;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.OffsetClock;
 import coffer.node.config.StartException;
 import coffer.node.folder.host.HostSecrets;
@@ -24,7 +24,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Arrays;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -42,14 +41,14 @@ public final class FolderRestore {
   private final Manifest manifest;
   private final RootKeySource source;
   private final BackupRootKey key;
-  private final NodeSettings configured;
+  private final NodeConfiguration configured;
   private final HostFolder host;
 
   /** The operator's copy of the root key, if that outlives the machine. */
   private final Optional<Path> copy;
 
   private FolderRestore(
-      NodeSettings settings,
+      NodeConfiguration settings,
       HostFolder host,
       Manifest manifest,
       BackupRootKey key,
@@ -61,12 +60,16 @@ public final class FolderRestore {
     this.manifest = manifest;
     source = settings.rootKey();
     this.key = key;
-    var places = new KeyCopyPlace(settings, host);
+    var places = new KeyCopyPlace(settings);
     copy = keyFile.filter(file -> key.opensAnywhere() && places.objection(file).isEmpty());
   }
 
   private static FolderRestore of(
-      NodeSettings settings, HostFolder host, BackupPlace place, String id, Optional<Path> keyFile)
+      NodeConfiguration settings,
+      HostFolder host,
+      BackupPlace place,
+      String id,
+      Optional<Path> keyFile)
       throws IOException {
     var manifest = Manifest.of(place, id);
     try {
@@ -97,7 +100,7 @@ public final class FolderRestore {
    *     the next attempt goes on with
    */
   public static Restore.Result run(
-      Supplier<NodeSettings> settings,
+      Supplier<NodeConfiguration> settings,
       HostFolder host,
       Optional<String> zone,
       Optional<Path> keyFile,
@@ -169,8 +172,8 @@ public final class FolderRestore {
   }
 
   /** This node has no clients, so it starts without the configured drain and region aliases. */
-  private Node start(Supplier<NodeSettings> settings, Clock clock) {
-    return Node.startToRestore(onLoopback(settings.get()), host, clock);
+  private Node start(Supplier<NodeConfiguration> settings, Clock clock) {
+    return Node.startToRestore(settings.get(), clock);
   }
 
   private void mark(String text) throws IOException {
@@ -179,7 +182,7 @@ public final class FolderRestore {
 
   /** Starts the node of an interrupted restore with this mark, if that has written something. */
   private Optional<Node> resume(
-      String mark, Supplier<NodeSettings> settings, Clock clock, Consumer<String> progress)
+      String mark, Supplier<NodeConfiguration> settings, Clock clock, Consumer<String> progress)
       throws IOException {
     var file = DataFolder.restoreMark(data);
     if (!Files.exists(file)
@@ -228,7 +231,7 @@ public final class FolderRestore {
    * @see #run
    */
   public static void keys(
-      NodeSettings settings,
+      NodeConfiguration settings,
       HostFolder host,
       Optional<String> zone,
       Optional<Path> keyFile,
@@ -289,32 +292,5 @@ public final class FolderRestore {
             .ifPresent(saved -> secrets.save(saved, rootKey));
       }
     }
-  }
-
-  private static NodeSettings onLoopback(NodeSettings settings) {
-    return new NodeSettings(
-            settings.data(),
-            "127.0.0.1",
-            0,
-            settings.zone(),
-            settings.region(),
-            false,
-            settings.domains(),
-            settings.account(),
-            settings.rootCredentials(),
-            settings.rootKey(),
-            true,
-            settings.accounts(),
-            settings.lifecycle(),
-            settings.audit(),
-            Optional.empty(),
-            settings.metricsBuckets(),
-            Map.of(),
-            settings.indexCache(),
-            settings.strictSessions(),
-            settings.newBucketsUnblocked(),
-            settings.newBucketOwnership(),
-            Optional.empty())
-        .withDrives(settings.drives());
   }
 }

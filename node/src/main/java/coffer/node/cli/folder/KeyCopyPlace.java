@@ -3,9 +3,7 @@ package coffer.node.cli.folder;
 import coffer.kms.rootkey.RootKeySource.KeyFile;
 import coffer.kms.rootkey.RootKeys;
 import coffer.node.config.DataFolder;
-import coffer.node.config.HostFolder;
 import coffer.node.config.NodeConfiguration;
-import coffer.node.config.NodeSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,11 +14,7 @@ import java.util.stream.Stream;
  * The places where a file is not the operator's copy of the root key: it would be lost with the
  * node, or be stolen with what it protects.
  */
-public record KeyCopyPlace(NodeSettings settings, HostFolder host) {
-  public static KeyCopyPlace of(NodeConfiguration configuration) {
-    return new KeyCopyPlace(configuration.settings(), configuration.hostFolder());
-  }
-
+public record KeyCopyPlace(NodeConfiguration settings) {
   /** Says where the file is, if that is such a place. It need not exist. */
   public Optional<String> objection(Path file) {
     var real = resolved(file);
@@ -30,7 +24,7 @@ public record KeyCopyPlace(NodeSettings settings, HostFolder host) {
     // The link shows the host folder of a node that got it from an option.
     var link = settings.data().resolve(RootKeys.GENERATED_FILE);
     var linked = Files.isSymbolicLink(link) ? hostFolderOf(resolved(link)) : Optional.<Path>empty();
-    if (Stream.concat(host.location().stream(), linked.stream())
+    if (Stream.concat(settings.hostFolder().location().stream(), linked.stream())
         .anyMatch(folder -> real.startsWith(resolved(folder)))) {
       return Optional.of("is in the host folder");
     }

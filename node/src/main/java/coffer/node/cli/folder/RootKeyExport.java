@@ -10,7 +10,7 @@ import coffer.kms.stage.Reason;
 import coffer.node.admin.AdminClient;
 import coffer.node.backup.service.KeyExports;
 import coffer.node.config.DataFolder;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.StartException;
 import coffer.node.config.UserPath;
 import coffer.node.peer.FolderSocket;
@@ -37,7 +37,7 @@ import java.util.function.Consumer;
  * @param tell receives sentences for the operator
  */
 public record RootKeyExport(
-    NodeSettings settings, KeyCopyPlace places, PrintStream out, Consumer<String> tell) {
+    NodeConfiguration settings, KeyCopyPlace places, PrintStream out, Consumer<String> tell) {
   /** The name of the standard output. */
   public static final String PIPE = "-";
 

@@ -9,7 +9,6 @@ import coffer.kms.rootkey.RootKeys;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
-import coffer.node.config.NodeSettings;
 import coffer.node.config.SecretFile;
 import coffer.node.config.SecretLinks;
 import coffer.node.config.StartException;
@@ -61,21 +60,20 @@ public final class RootKeyTransfer {
       Consumer<String> tell) {
     var transfer = new RootKeyTransfer(environment);
     var options = NodeOptions.ofFolder(data, to, drives).withHostFolder(hostFolder);
-    var configuration = NodeConfiguration.of(options, transfer.environment);
-    var settings = configuration.settings();
+    var settings = NodeConfiguration.of(options, transfer.environment);
     var before =
         Optional.ofNullable(from)
             .map(file -> transfer.settings(settings.data().toString(), drives, file).rootKey());
     StoppedMirrors.change(
         settings,
-        configuration.hostFolder(),
+        settings.hostFolder(),
         Change.KEYS,
-        home -> tell.accept(transfer.run(configuration, home, before)),
+        home -> tell.accept(transfer.run(settings, home, before)),
         tell);
   }
 
   private String run(
-      NodeConfiguration configuration, NodeSettings settings, Optional<RootKeySource> before) {
+      NodeConfiguration configured, NodeConfiguration settings, Optional<RootKeySource> before) {
     var folder = settings.data();
     DataFolder.clusterIdOf(folder);
     try (var locked = DataFolder.open(folder, settings.zone())) {
@@ -88,8 +86,7 @@ public final class RootKeyTransfer {
       if (source.equals(target)) {
         throw new StartException("the root key is " + described(target, folder) + " already");
       }
-      new HostSecrets(configuration.hostFolder(), configuration.settings(), locked)
-          .moveKey(source, target);
+      new HostSecrets(configured.hostFolder(), configured, locked).moveKey(source, target);
       var rest =
           source instanceof KeyFile(var file) && Files.exists(file)
               ? "; " + file + " is no longer used"
@@ -98,9 +95,9 @@ public final class RootKeyTransfer {
     }
   }
 
-  private NodeSettings settings(
+  private NodeConfiguration settings(
       @Nullable String data, List<String> drives, @Nullable String config) {
-    return NodeConfiguration.of(NodeOptions.ofFolder(data, config, drives), environment).settings();
+    return NodeConfiguration.of(NodeOptions.ofFolder(data, config, drives), environment);
   }
 
   /** The source that the files in the data folder belong to. */

@@ -3,7 +3,6 @@ package coffer.node.cli.option;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
-import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.config.UserPath;
 import coffer.node.folder.host.LostKey;
@@ -72,24 +71,19 @@ public final class FolderOptions {
   private boolean unusedFlag;
 
   /** Returns the settings with the folder that the node runs from, which may be a mirror. */
-  public NodeSettings settings() {
+  public NodeConfiguration settings() {
     return Home.find(configured());
   }
 
   /** As {@link #settings}, for a command that opens the root key, which may have to be rebuilt. */
-  public NodeSettings settingsWithKey() {
+  public NodeConfiguration settingsWithKey() {
     var home = settings();
-    LostKey.restore(configuration(), home);
+    LostKey.restore(configured(), home);
     return home;
   }
 
   /** Returns the settings with the data folder as it is named. */
-  public NodeSettings configured() {
-    return configuration().settings();
-  }
-
-  /** As {@link #configured}, with the settings that {@link NodeSettings} lacks. */
-  public NodeConfiguration configuration() {
+  public NodeConfiguration configured() {
     return NodeConfiguration.of(
         NodeOptions.ofFolder(data, config, drives).withHostFolder(hostFolder), System.getenv());
   }
@@ -114,7 +108,7 @@ public final class FolderOptions {
   /** Returns the certificate of the cluster's authority, from a mirror if the folder is lost. */
   Optional<X509Certificate> authority() {
     // The service's configuration file may be unreadable, and is not needed for its usual folder.
-    var named = data == null ? NodeSettings.DATA : UserPath.of(data);
+    var named = data == null ? NodeConfiguration.DATA : UserPath.of(data);
     var found = config == null ? authorityIn(named) : Optional.<X509Certificate>empty();
     try {
       return found.or(() -> authorityIn(settings().data()));

@@ -6,7 +6,7 @@ import coffer.node.admin.EndpointRoutes;
 import coffer.node.admin.FolderStatus;
 import coffer.node.client.SignedClient;
 import coffer.node.cluster.status.ClusterStatus;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.RootCredentials;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ import java.util.Optional;
  * The node that serves a data folder on this machine. What it is asked fails with {@link
  * AdminException} if no node does: another node on the same port never answers in its place.
  */
-record LocalNode(FolderOptions folder, NodeSettings settings) {
+record LocalNode(FolderOptions folder, NodeConfiguration settings) {
   LocalNode(FolderOptions folder) {
     this(folder, folder.settings());
   }

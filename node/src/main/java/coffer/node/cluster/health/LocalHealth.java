@@ -15,7 +15,7 @@ import coffer.node.cluster.status.NodeStatus;
 import coffer.node.cluster.status.OverloadReport;
 import coffer.node.cluster.status.PeerView;
 import coffer.node.cluster.status.Progress;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.index.GroupRows;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.Members;
@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 /** A node's report on itself: the state of its drives and rows, its counts of blobs, its repair. */
 final class LocalHealth implements AutoCloseable {
   private final NodeHealth.Parts parts;
-  private final NodeSettings settings;
+  private final NodeConfiguration settings;
   private final IndexNode index;
   private final Drives disk;
   private final FreeSpace room;

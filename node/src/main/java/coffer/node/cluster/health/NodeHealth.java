@@ -20,7 +20,7 @@ import coffer.node.cluster.status.SecretsStanding;
 import coffer.node.cluster.status.SettingDigests;
 import coffer.node.cluster.status.TargetBacklog;
 import coffer.node.cluster.status.TrustHealth;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.folder.mirror.Mirrors;
 import coffer.node.index.IndexNode;
 import coffer.node.index.LastBackup;
@@ -92,7 +92,7 @@ public final class NodeHealth implements AutoCloseable {
    */
   public record Parts(
       String store,
-      NodeSettings settings,
+      NodeConfiguration settings,
       IndexNode index,
       Drives disk,
       LocalCopies copies,

@@ -3,7 +3,7 @@ package coffer.node.cluster.join;
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.rootkey.RootKeys;
 import coffer.node.config.DataFolder;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.OffsetClock;
 import coffer.node.peer.HttpPeerCalls;
 import coffer.node.peer.tls.ClusterAuthority;
@@ -17,7 +17,7 @@ public record ClusterAccess(RootKey rootKey, ClusterAuthority authority, HttpPee
   /**
    * @param folder of a node on this machine, running or not
    */
-  public static ClusterAccess open(NodeSettings settings, DataFolder folder) {
+  public static ClusterAccess open(NodeConfiguration settings, DataFolder folder) {
     var rootKey = RootKeys.open(settings.rootKey(), folder.path());
     try {
       var authority =

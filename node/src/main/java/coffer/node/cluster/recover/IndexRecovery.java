@@ -5,7 +5,7 @@ import coffer.kms.stage.Reason;
 import coffer.node.cluster.rotation.FolderBinding;
 import coffer.node.config.DataFolder;
 import coffer.node.config.HostFolder;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.OffsetClock;
 import coffer.node.config.StartException;
 import coffer.node.folder.mirror.Home;
@@ -39,7 +39,7 @@ final class IndexRecovery {
    * @param configured with the data folder and all drives
    * @return whether anything was damaged
    */
-  static boolean run(NodeSettings configured, HostFolder host, Operator operator) {
+  static boolean run(NodeConfiguration configured, HostFolder host, Operator operator) {
     var damagedFolders = new HashSet<Path>();
     try {
       while (true) {
@@ -70,7 +70,7 @@ final class IndexRecovery {
 
   /** None if a whole part is missing or from another time, which is for {@link PartRecovery}. */
   private static List<GroupRecovery> damagedGroups(
-      DataFolder folder, NodeSettings settings, Operator operator) throws IOException {
+      DataFolder folder, NodeConfiguration settings, Operator operator) throws IOException {
     var parts = StoreParts.of(folder, settings.rootKey(), OffsetClock.system());
     if (!parts.flaws().stream()
         .allMatch(flaw -> flaw instanceof Flaw.Missing && flaw.part() != Part.KEYS)) {

@@ -4,7 +4,6 @@ import coffer.kms.rootkey.RootKeys;
 import coffer.node.cluster.join.ClusterAccess;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeConfiguration;
-import coffer.node.config.NodeSettings;
 import coffer.node.config.OffsetClock;
 import coffer.node.config.StartException;
 import coffer.node.folder.host.LostKey;
@@ -27,7 +26,7 @@ public final class Recovery {
    * @param patience how long a node must be silent to count as lost
    * @throws coffer.node.config.StartException with the reason why nothing was recovered
    */
-  public static void run(NodeSettings settings, Duration patience, Operator operator) {
+  public static void run(NodeConfiguration settings, Duration patience, Operator operator) {
     var folder = DataFolder.openUnlocked(settings.data());
     new Fence(folder).requireAdmitted();
     boolean running = DataFolder.inUse(folder.path());
@@ -57,17 +56,15 @@ public final class Recovery {
   /**
    * As {@link #run} for a stopped node, after the recovery of its drives and of a damaged index.
    */
-  public static void ofStopped(
-      NodeConfiguration configuration, Duration patience, Operator operator) {
-    var configured = configuration.settings();
-    var host = configuration.hostFolder();
+  public static void ofStopped(NodeConfiguration configured, Duration patience, Operator operator) {
+    var host = configured.hostFolder();
     var home = StoppedMirrors.recover(configured, host, operator::tell, operator::requireConsent);
     if (home.isEmpty()) {
       return;
     }
     var folder = DataFolder.openUnlocked(home.get().data());
     new Fence(folder).requireAdmitted();
-    LostKey.restore(configuration, home.get());
+    LostKey.restore(configured, home.get());
     if (!IndexRecovery.appliesTo(folder, home.get().zone())
         || !IndexRecovery.run(configured, host, operator)) {
       run(home.get(), patience, operator);
@@ -77,7 +74,7 @@ public final class Recovery {
   }
 
   /** False if the parts belong together. */
-  private static boolean recoveredParts(NodeSettings settings, Operator operator) {
+  private static boolean recoveredParts(NodeConfiguration settings, Operator operator) {
     try (var folder = DataFolder.open(settings.data(), settings.zone())) {
       var parts = StoreParts.of(folder, settings.rootKey(), OffsetClock.system());
       var flaws = new ArrayList<>(parts.flaws());

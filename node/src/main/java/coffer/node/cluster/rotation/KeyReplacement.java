@@ -13,7 +13,7 @@ import coffer.kms.rootkey.RootKeys;
 import coffer.kms.rootkey.Rotation.Stage;
 import coffer.kms.stage.Reason;
 import coffer.node.config.DataFolder;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.SecretLinks;
 import coffer.node.config.StartException;
 import coffer.node.folder.host.HostSecrets;
@@ -38,7 +38,7 @@ import java.util.function.Function;
  * @param progress receives sentences for the operator
  */
 public record KeyReplacement(
-    NodeSettings settings,
+    NodeConfiguration settings,
     Function<DataFolder, HostSecrets> secrets,
     Optional<Path> newKey,
     Optional<Path> newPassphrase,

@@ -6,7 +6,7 @@ import coffer.kms.rootkey.RootKeys;
 import coffer.kms.rootkey.Rotation.Stage;
 import coffer.node.cluster.join.ClusterAccess;
 import coffer.node.config.DataFolder;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.StartException;
 import coffer.node.folder.mirror.StoppedShares;
 import java.nio.file.Files;
@@ -20,7 +20,7 @@ public final class KeyStatus {
   private KeyStatus() {}
 
   /** Returns its lines. Blocks. */
-  public static List<String> of(NodeSettings settings) {
+  public static List<String> of(NodeConfiguration settings) {
     var folder = DataFolder.openUnlocked(settings.data());
     requireKey(folder);
     try (var key = RootKeys.open(settings.rootKey(), folder.path())) {
@@ -35,7 +35,8 @@ public final class KeyStatus {
    *
    * @param home the settings with the folder that the node runs from
    */
-  public static Optional<String> withoutHostFolder(NodeSettings configured, NodeSettings home) {
+  public static Optional<String> withoutHostFolder(
+      NodeConfiguration configured, NodeConfiguration home) {
     if (!(home.rootKey() instanceof RootKeySource.GeneratedFile)) {
       return Optional.empty();
     }
@@ -54,7 +55,7 @@ public final class KeyStatus {
     }
   }
 
-  static PeerKeys peers(NodeSettings settings, DataFolder folder) {
+  static PeerKeys peers(NodeConfiguration settings, DataFolder folder) {
     if (folder.place().isEmpty()) {
       return new PeerKeys(List.of());
     }

@@ -5,7 +5,7 @@ import coffer.kms.rootkey.RootKeyMove;
 import coffer.kms.rootkey.RootKeySource.Passphrase;
 import coffer.kms.rootkey.RootKeys;
 import coffer.node.config.DataFolder;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.SecretFile;
 import coffer.node.config.StartException;
 import java.nio.file.Files;
@@ -22,7 +22,7 @@ public final class PassphraseChange {
    * @param file has the new passphrase
    * @return a sentence about what was done
    */
-  public static String run(NodeSettings settings, Path file) {
+  public static String run(NodeConfiguration settings, Path file) {
     var data = settings.data();
     DataFolder.clusterIdOf(data);
     var sealed = data.resolve(RootKeys.SEALED_FILE);

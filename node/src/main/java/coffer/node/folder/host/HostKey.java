@@ -9,7 +9,7 @@ import coffer.kms.rootkey.RootKeys;
 import coffer.kms.rootkey.VitalFile;
 import coffer.node.config.DataFolder;
 import coffer.node.config.MirrorPaths;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.SecretLinks;
 import coffer.node.config.StartException;
 import coffer.node.folder.mirror.StoppedShares;
@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param configured with the data folder and the drives, even if {@code folder} is a mirror
  */
-record HostKey(HostPlace place, NodeSettings configured, DataFolder folder) {
+record HostKey(HostPlace place, NodeConfiguration configured, DataFolder folder) {
   private static final Logger LOG = LoggerFactory.getLogger(HostKey.class);
 
   /** The key in use, and those that it has replaced. */

@@ -5,7 +5,7 @@ import coffer.kms.rootkey.PrivateFile;
 import coffer.kms.stage.Reason;
 import coffer.node.config.DataFolder;
 import coffer.node.config.HostFolder;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.SecretLinks;
 import coffer.node.config.StartException;
 import coffer.node.runtime.Folders;
@@ -32,7 +32,7 @@ final class HostPlace {
   private static final int USER_BYTES_MAX = 8192;
 
   private final HostFolder host;
-  private final NodeSettings configured;
+  private final NodeConfiguration configured;
   private final DataFolder folder;
   private final Path data;
   private @Nullable Path chosen;
@@ -40,7 +40,7 @@ final class HostPlace {
   /**
    * @param configured with the data folder, even if {@code folder} is a mirror
    */
-  HostPlace(HostFolder host, NodeSettings configured, DataFolder folder) {
+  HostPlace(HostFolder host, NodeConfiguration configured, DataFolder folder) {
     this.host = host.orLinkedFrom(folder);
     this.configured = configured;
     this.folder = folder;

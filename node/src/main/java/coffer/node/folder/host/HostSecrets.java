@@ -11,7 +11,7 @@ import coffer.kms.stage.Reason;
 import coffer.node.config.DataFolder;
 import coffer.node.config.ExposedSecrets;
 import coffer.node.config.HostFolder;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.RootCredentials;
 import coffer.node.config.SecretLinks;
 import coffer.node.config.StartException;
@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 public final class HostSecrets {
   private static final Logger LOG = LoggerFactory.getLogger(HostSecrets.class);
 
-  private final NodeSettings configured;
+  private final NodeConfiguration configured;
   private final DataFolder folder;
   private final HostPlace place;
   private final HostKey key;
@@ -53,7 +53,7 @@ public final class HostSecrets {
   /**
    * @param configured with the data folder and the drives, even if {@code folder} is a mirror
    */
-  public HostSecrets(HostFolder host, NodeSettings configured, DataFolder folder) {
+  public HostSecrets(HostFolder host, NodeConfiguration configured, DataFolder folder) {
     this(host, configured, folder, false);
   }
 
@@ -61,7 +61,7 @@ public final class HostSecrets {
    * @param isOverlay whether {@code folder} stands in for one that cannot be written
    */
   public HostSecrets(
-      HostFolder host, NodeSettings configured, DataFolder folder, boolean isOverlay) {
+      HostFolder host, NodeConfiguration configured, DataFolder folder, boolean isOverlay) {
     this.configured = configured;
     this.folder = folder;
     this.isOverlay = isOverlay;

@@ -5,7 +5,6 @@ import coffer.kms.rootkey.RootKeySource;
 import coffer.kms.rootkey.RootKeys;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeConfiguration;
-import coffer.node.config.NodeSettings;
 import coffer.node.config.SecretLinks;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,15 +19,15 @@ public final class LostKey {
    * @param home the settings with the folder that the node runs from
    * @throws coffer.kms.rootkey.RootKeyException if this machine does not have the key
    */
-  public static void restore(NodeConfiguration configuration, NodeSettings home) {
+  public static void restore(NodeConfiguration configuration, NodeConfiguration home) {
     if (isLost(home) && !DataFolder.inUse(home.data())) {
       try (var folder = DataFolder.open(home.data(), home.zone())) {
-        new HostSecrets(configuration.hostFolder(), configuration.settings(), folder).findKey();
+        new HostSecrets(configuration.hostFolder(), configuration, folder).findKey();
       }
     }
   }
 
-  private static boolean isLost(NodeSettings home) {
+  private static boolean isLost(NodeConfiguration home) {
     var link = home.data().resolve(SecretLinks.KEY);
     if (!(home.rootKey() instanceof RootKeySource.GeneratedFile)
         || !Files.isSymbolicLink(link)

@@ -3,7 +3,7 @@ package coffer.node.folder.mirror;
 import coffer.kms.stage.Reason;
 import coffer.node.config.HostFolder;
 import coffer.node.config.MirrorPaths;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.StartException;
 import coffer.node.folder.part.Part;
 import coffer.node.storage.drive.DriveTimeouts;
@@ -30,7 +30,7 @@ public final class Histories {
    *
    * @return whether the operator has to choose
    */
-  public static boolean show(NodeSettings settings, Consumer<String> tell) {
+  public static boolean show(NodeConfiguration settings, Consumer<String> tell) {
     var search = RosterSearch.run(settings, DriveTimeouts.USUAL);
     var found = new ArrayList<Sighting>();
     for (var each : search.isMember() ? List.<RosterSearch.Found>of() : search.drives()) {
@@ -53,7 +53,11 @@ public final class Histories {
    * @param consent throws unless the operator agrees to what was told
    */
   public static void keep(
-      NodeSettings settings, HostFolder host, Path drive, Consumer<String> tell, Runnable consent) {
+      NodeConfiguration settings,
+      HostFolder host,
+      Path drive,
+      Consumer<String> tell,
+      Runnable consent) {
     try (var drives = LockedDrives.of(settings, host, Set.of(), DriveTimeouts.USUAL)) {
       if (!describe(drives.sightings(), settings, tell)) {
         throw new StartException("these drives have only one history; nothing was changed");
@@ -83,7 +87,7 @@ public final class Histories {
   }
 
   private static boolean describe(
-      List<Sighting> found, NodeSettings settings, Consumer<String> tell) {
+      List<Sighting> found, NodeConfiguration settings, Consumer<String> tell) {
     if (found.isEmpty()) {
       throw new StartException(
           "found no standalone node with several drives in %s: give its --data and --drive options"

@@ -6,7 +6,7 @@ import coffer.node.config.ClusterSettings;
 import coffer.node.config.DataFolder;
 import coffer.node.config.HostFolder;
 import coffer.node.config.MirrorPaths;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.StartException;
 import coffer.node.folder.part.Part;
 import coffer.node.index.log.DamagedLogException;
@@ -33,12 +33,12 @@ import org.slf4j.LoggerFactory;
 public final class Home implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Home.class);
 
-  private final NodeSettings configured;
+  private final NodeConfiguration configured;
   private final LockedDrives drives;
   final HistoryGuard guard;
   private final Optional<Choice.Run> run;
 
-  private Home(NodeSettings configured, LockedDrives drives, Optional<Choice.Run> run) {
+  private Home(NodeConfiguration configured, LockedDrives drives, Optional<Choice.Run> run) {
     this.configured = configured;
     this.drives = drives;
     this.run = run;
@@ -51,18 +51,18 @@ public final class Home implements AutoCloseable {
    * @param failed folders in which this start has failed
    * @throws StartException when no folder is known to have all acknowledged writes
    */
-  public static Home choose(NodeSettings settings, HostFolder host, Set<Path> failed) {
+  public static Home choose(NodeConfiguration settings, HostFolder host, Set<Path> failed) {
     return choose(settings, host, failed, DriveTimeouts.USUAL);
   }
 
   static Home choose(
-      NodeSettings given, HostFolder host, Set<Path> failed, DriveTimeouts timeouts) {
+      NodeConfiguration given, HostFolder host, Set<Path> failed, DriveTimeouts timeouts) {
     return among(LockedDrives.of(given, host, failed, timeouts), given);
   }
 
   /** As {@link #choose}, but takes a folder on a read-only file system if no other is current. */
   public static Home chooseEvenIfReadOnly(
-      NodeSettings settings, HostFolder host, Set<Path> failed) {
+      NodeConfiguration settings, HostFolder host, Set<Path> failed) {
     var drives = LockedDrives.of(settings, host, failed, DriveTimeouts.USUAL);
     if (drives.mayOnlyBeRead()) {
       drives.close();
@@ -71,7 +71,7 @@ public final class Home implements AutoCloseable {
     return among(drives, settings);
   }
 
-  private static Home among(LockedDrives drives, NodeSettings given) {
+  private static Home among(LockedDrives drives, NodeConfiguration given) {
     try {
       var settings = drives.search().placed(given);
       var run = drives.choice().map(choice -> runOf(choice, settings));
@@ -86,7 +86,7 @@ public final class Home implements AutoCloseable {
     }
   }
 
-  static Choice.Run runOf(Choice choice, NodeSettings settings) {
+  static Choice.Run runOf(Choice choice, NodeConfiguration settings) {
     return switch (choice) {
       case Choice.Run run -> run;
       case Choice.Outdated(var reason) ->
@@ -104,7 +104,7 @@ public final class Home implements AutoCloseable {
   }
 
   /** Refuses a folder that lacks its store, unless the node is new or joins a cluster. Blocks. */
-  public static void requireWholeOrNew(NodeSettings settings) {
+  public static void requireWholeOrNew(NodeConfiguration settings) {
     if (settings.cluster().flatMap(ClusterSettings::join).isPresent()) {
       return;
     }
@@ -141,7 +141,7 @@ public final class Home implements AutoCloseable {
    * Returns the settings for a command, with the folder that the node runs from, or ran from last.
    * Locks nothing. Blocks.
    */
-  public static NodeSettings find(NodeSettings settings) {
+  public static NodeConfiguration find(NodeConfiguration settings) {
     RosterSearch.Result found;
     try {
       found = RosterSearch.run(settings, DriveTimeouts.USUAL);
@@ -152,7 +152,7 @@ public final class Home implements AutoCloseable {
     return lastHome(settings, found);
   }
 
-  private static NodeSettings lastHome(NodeSettings settings, RosterSearch.Result found) {
+  private static NodeConfiguration lastHome(NodeConfiguration settings, RosterSearch.Result found) {
     if (found.drives().isEmpty() || found.isMember()) {
       return found.placed(settings);
     }
@@ -165,12 +165,12 @@ public final class Home implements AutoCloseable {
   }
 
   /** The settings with this folder in place of the data folder. */
-  public NodeSettings settings() {
+  public NodeConfiguration settings() {
     return run.map(chosen -> configured.runningFrom(chosen.home().folder())).orElse(configured);
   }
 
   /** The settings with the data folder, whatever the node runs from. */
-  public NodeSettings configured() {
+  public NodeConfiguration configured() {
     return configured;
   }
 

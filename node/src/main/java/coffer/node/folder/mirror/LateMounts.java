@@ -1,6 +1,6 @@
 package coffer.node.folder.mirror;
 
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.storage.drive.DriveTimeouts;
 import java.time.Duration;
 import java.util.Map;
@@ -19,11 +19,11 @@ public final class LateMounts {
   private LateMounts() {}
 
   /** Blocks until most drives and most current folders are there, or the time is up. */
-  public static void await(NodeSettings settings) {
+  public static void await(NodeConfiguration settings) {
     await(settings, Duration.ofMillis(Long.getLong("coffer.mount.wait.ms", 30_000)));
   }
 
-  static void await(NodeSettings settings, Duration limit) {
+  static void await(NodeConfiguration settings, Duration limit) {
     long deadline = System.nanoTime() + limit.toNanos();
     var told = "";
     while (System.nanoTime() - deadline < 0 && !Thread.currentThread().isInterrupted()) {

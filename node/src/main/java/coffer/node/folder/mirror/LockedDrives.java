@@ -5,7 +5,7 @@ import coffer.node.config.ClusterSettings;
 import coffer.node.config.DataFolder;
 import coffer.node.config.HostFolder;
 import coffer.node.config.MirrorPaths;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.StartException;
 import coffer.node.runtime.ReadOnlyMount;
 import coffer.node.storage.drive.DriveTimeouts;
@@ -44,7 +44,7 @@ record LockedDrives(
    * @throws StartException when another process uses a drive
    */
   static LockedDrives of(
-      NodeSettings settings, HostFolder host, Set<Path> failed, DriveTimeouts timeouts) {
+      NodeConfiguration settings, HostFolder host, Set<Path> failed, DriveTimeouts timeouts) {
     return of(settings, host, failed, timeouts, false);
   }
 
@@ -52,7 +52,7 @@ record LockedDrives(
    * @param forReading whether folders on read-only file systems count as usable
    */
   static LockedDrives of(
-      NodeSettings settings,
+      NodeConfiguration settings,
       HostFolder host,
       Set<Path> failed,
       DriveTimeouts timeouts,
@@ -127,7 +127,7 @@ record LockedDrives(
 
   /** Empty if the drive is in use. */
   private static Optional<Sighting> look(
-      RosterSearch.Found found, NodeSettings settings, Set<Path> failed, boolean forReading)
+      RosterSearch.Found found, NodeConfiguration settings, Set<Path> failed, boolean forReading)
       throws IOException {
     if (!forReading && ReadOnlyMount.holds(found.drive().path())) {
       throw new IOException(found.drive().path() + READ_ONLY);

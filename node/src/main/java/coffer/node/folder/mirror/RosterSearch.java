@@ -6,7 +6,7 @@ import coffer.kms.stage.Reason;
 import coffer.node.config.DataFolder;
 import coffer.node.config.DriveFolders;
 import coffer.node.config.MirrorPaths;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.StartException;
 import coffer.node.config.VitalFiles;
 import coffer.node.storage.drive.DriveTimeouts;
@@ -45,7 +45,7 @@ final class RosterSearch {
    */
   record Result(List<Found> drives, boolean isMember, Origin origin) {
     /** The settings with the data folder where it was found. */
-    NodeSettings placed(NodeSettings settings) {
+    NodeConfiguration placed(NodeConfiguration settings) {
       return origin.data().equals(settings.data().normalize())
           ? settings
           : DriveFolders.swapped(settings, origin.data());
@@ -58,7 +58,7 @@ final class RosterSearch {
     }
   }
 
-  private final NodeSettings settings;
+  private final NodeConfiguration settings;
   private final DriveTimeouts timeouts;
   private final Consumer<Path> prepare;
   private final Map<Path, DriveThread> threads = new HashMap<>();
@@ -68,7 +68,7 @@ final class RosterSearch {
   private final Set<Path> listed = new HashSet<>();
   private boolean isMember;
 
-  private RosterSearch(NodeSettings settings, DriveTimeouts timeouts, Consumer<Path> prepare) {
+  private RosterSearch(NodeConfiguration settings, DriveTimeouts timeouts, Consumer<Path> prepare) {
     this.prepare = prepare;
     this.settings = settings;
     this.timeouts = timeouts;
@@ -79,7 +79,7 @@ final class RosterSearch {
    *
    * @throws StartException when it is unclear whose drives these are
    */
-  static Result run(NodeSettings settings, DriveTimeouts timeouts) {
+  static Result run(NodeConfiguration settings, DriveTimeouts timeouts) {
     return run(settings, timeouts, _ -> {});
   }
 
@@ -88,7 +88,7 @@ final class RosterSearch {
    *
    * @throws StartException also when root is about to write to the drives of another user
    */
-  static Result mending(NodeSettings settings, DriveTimeouts timeouts) {
+  static Result mending(NodeConfiguration settings, DriveTimeouts timeouts) {
     var objections = new CopyOnWriteArrayList<String>();
     var result =
         run(
@@ -110,7 +110,8 @@ final class RosterSearch {
     return result;
   }
 
-  private static Result run(NodeSettings settings, DriveTimeouts timeouts, Consumer<Path> prepare) {
+  private static Result run(
+      NodeConfiguration settings, DriveTimeouts timeouts, Consumer<Path> prepare) {
     var data = settings.data().normalize();
     if (settings.drives().isEmpty()
         && Stream.of(

@@ -2,7 +2,7 @@ package coffer.node.folder.mirror;
 
 import coffer.kms.stage.Reason;
 import coffer.node.config.HostFolder;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.StartException;
 import coffer.node.runtime.Count;
 import coffer.node.storage.drive.DriveTimeouts;
@@ -32,10 +32,10 @@ public final class StoppedMirrors {
    * @param tell receives sentences for the operator
    */
   public static void change(
-      NodeSettings settings,
+      NodeConfiguration settings,
       HostFolder host,
       Change change,
-      Consumer<NodeSettings> command,
+      Consumer<NodeConfiguration> command,
       Consumer<String> tell) {
     try (var home = Home.choose(settings, host, Set.of())) {
       var run = home.run();
@@ -112,8 +112,8 @@ public final class StoppedMirrors {
    * @param consent throws unless the operator agrees to what was told
    * @return the settings with the current folder, if there was one already
    */
-  public static Optional<NodeSettings> recover(
-      NodeSettings settings, HostFolder host, Consumer<String> tell, Runnable consent) {
+  public static Optional<NodeConfiguration> recover(
+      NodeConfiguration settings, HostFolder host, Consumer<String> tell, Runnable consent) {
     try (var drives = LockedDrives.of(settings, host, Set.of(), DriveTimeouts.USUAL)) {
       var choice = drives.choice();
       if (!(choice.orElse(null) instanceof Choice.Outdated(var reason))) {

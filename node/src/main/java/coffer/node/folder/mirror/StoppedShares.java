@@ -5,7 +5,7 @@ import coffer.kms.rootkey.RootKey;
 import coffer.kms.rootkey.RootKeySource;
 import coffer.kms.rootkey.RootKeys;
 import coffer.node.config.DataFolder;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.runtime.Count;
 import coffer.node.storage.drive.DriveTimeouts;
 import coffer.node.storage.drive.KnownDrives;
@@ -35,14 +35,14 @@ public final class StoppedShares {
    * @param configured with the data folder and the drives
    * @param home the data folder, or the mirror that stands in for it
    */
-  public StoppedShares(NodeSettings configured, Path home) {
+  public StoppedShares(NodeConfiguration configured, Path home) {
     this.home = home;
     shares = new KeyShares(DataFolder.clusterIdOf(home), DriveTimeouts.USUAL.spinUp());
     drives = drives(configured, home);
     files = shares.read(drives);
   }
 
-  private static List<Path> drives(NodeSettings configured, Path home) {
+  private static List<Path> drives(NodeConfiguration configured, Path home) {
     var data = configured.data().toAbsolutePath().normalize();
     var all = new LinkedHashSet<>(List.of(data));
     all.addAll(configured.drives());

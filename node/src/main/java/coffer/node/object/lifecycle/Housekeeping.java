@@ -3,7 +3,7 @@ package coffer.node.object.lifecycle;
 import coffer.kms.ring.Bookmarks;
 import coffer.kms.ring.KeyRing;
 import coffer.metrics.Metrics;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.index.ObjectIndex;
 import coffer.node.object.hold.BlobsInUse;
 import coffer.node.peer.placement.GroupDirectory;
@@ -53,7 +53,7 @@ public final class Housekeeping {
       BooleanSupplier held,
       BlobsInUse inUse,
       boolean standalone,
-      NodeSettings.Lifecycle settings,
+      NodeConfiguration.Lifecycle settings,
       NodeClock time,
       Optional<KeyRing> ring,
       CrashCounts crashes,

@@ -2,7 +2,7 @@ package coffer.node.object.lifecycle;
 
 import coffer.kms.ring.Bookmarks;
 import coffer.kms.stage.Reason;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.peer.placement.BucketHome;
 import coffer.store.bucket.Bucket;
 import coffer.worker.CrashCounts;
@@ -45,7 +45,7 @@ final class LifecycleRun {
 
   private final AccountBuckets buckets;
   private final Predicate<Bucket> ours;
-  private final NodeSettings.Lifecycle settings;
+  private final NodeConfiguration.Lifecycle settings;
   private final Supplier<Optional<Instant>> trusted;
   private final LongSupplier nanoTime;
   private final Bookmarks<Position> saved;
@@ -92,7 +92,7 @@ final class LifecycleRun {
   LifecycleRun(
       AccountBuckets buckets,
       Predicate<Bucket> ours,
-      NodeSettings.Lifecycle settings,
+      NodeConfiguration.Lifecycle settings,
       Supplier<Optional<Instant>> trusted,
       LongSupplier nanoTime,
       Bookmarks<Position> saved,

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.cli.doctor.Finding.Level;
 import coffer.node.cluster.status.Condition;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
-import coffer.node.config.NodeSettings;
 import coffer.node.runtime.machine.Machine;
 import coffer.node.start.Node;
 import coffer.node.storage.file.Inodes;
@@ -123,7 +123,7 @@ final class DoctorTest {
   @Test
   void folderIsLeftAsItWas() throws Exception {
     var data = folder.resolve("new");
-    var settings = NodeSettings.of(NodeOptions.ofFolder(data.toString(), null), Map.of());
+    var settings = NodeConfiguration.of(NodeOptions.ofFolder(data.toString(), null), Map.of());
     assertTrue(Doctor.examine(settings).getLast().text().endsWith("is created at the first start"));
     assertTrue(Files.notExists(data));
     Files.createDirectory(data);
@@ -137,7 +137,7 @@ final class DoctorTest {
   void newFileSystemsCountAsEmpty() throws Exception {
     Files.createDirectories(folder.resolve("lost+found"));
     Files.createDirectories(folder.resolve("chunks/lost+found"));
-    var settings = NodeSettings.of(NodeOptions.ofFolder(folder.toString(), null), Map.of());
+    var settings = NodeConfiguration.of(NodeOptions.ofFolder(folder.toString(), null), Map.of());
     var findings = Doctor.examine(settings);
     assertEmptyFolder(findings);
     assertTrue(findings.stream().noneMatch(one -> one.subject().equals("health")));
@@ -148,7 +148,7 @@ final class DoctorTest {
     var data = folder.resolve("data");
     var drive = Files.createDirectory(folder.resolve("drive"));
     var options = NodeOptions.parse("--data=" + data, "--drive=" + drive, "--port=0");
-    var settings = NodeSettings.of(options, Map.of());
+    var settings = NodeConfiguration.of(options, Map.of());
     Node.start(settings, Clock.systemUTC(), () -> {}).node().close();
     var stopped = Doctor.examine(settings).toString();
     assertTrue(stopped.contains("warning  health: unknown"), stopped);

@@ -37,7 +37,7 @@ final class MonitoringChecksTest {
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
     var config = Files.writeString(folder.resolve("c"), setting.replace("FILE", file.toString()));
     var all = NodeConfiguration.of(NodeOptions.ofFolder(null, config.toString()), Map.of());
-    var finding = MonitoringChecks.of(all.settings(), all.endpoint().exposure());
+    var finding = MonitoringChecks.of(all, all.endpoint().exposure());
     assertEquals(level, finding.level());
     assertTrue(finding.text().contains(text), finding.text());
     assertFalse(finding.text().contains("hidden"));

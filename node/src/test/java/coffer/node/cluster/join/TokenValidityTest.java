@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
-import coffer.node.config.NodeSettings;
 import coffer.node.start.ClusterFolder;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -26,9 +25,8 @@ final class TokenValidityTest {
   @Test
   void tokenLastsAnHourUnlessTheOperatorAsksForAnotherTime(@TempDir Path data) {
     var options = NodeOptions.ofFirstNode(data, "zone1-az1", "127.0.0.1", 7350);
-    var settings = NodeSettings.of(options, Map.of());
-    assertEquals(
-        3600, secondsLeft(ClusterFolder.init(NodeConfiguration.of(settings), clock).token()));
+    var settings = NodeConfiguration.of(options, Map.of());
+    assertEquals(3600, secondsLeft(ClusterFolder.init(settings, clock).token()));
     assertEquals(3600, secondsLeft(ClusterFolder.token(settings, clock).token()));
     assertEquals(
         60, secondsLeft(ClusterFolder.token(settings, Duration.ofMinutes(1), clock).token()));

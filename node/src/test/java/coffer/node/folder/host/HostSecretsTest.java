@@ -18,8 +18,8 @@ import coffer.kms.rootkey.VitalFile;
 import coffer.node.config.DataFolder;
 import coffer.node.config.ExposedSecrets;
 import coffer.node.config.HostFolder;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
-import coffer.node.config.NodeSettings;
 import coffer.node.config.RootCredentials;
 import coffer.node.config.SecretLinks;
 import coffer.node.config.StartException;
@@ -58,7 +58,7 @@ final class HostSecretsTest {
   }
 
   private HostSecrets secretsOf(DataFolder folder) {
-    var settings = NodeSettings.of(NodeOptions.parse("--data=" + folder.path()), variables);
+    var settings = NodeConfiguration.of(NodeOptions.parse("--data=" + folder.path()), variables);
     return new HostSecrets(host, settings, folder);
   }
 

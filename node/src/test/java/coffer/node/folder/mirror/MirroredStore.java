@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.config.DataFolder;
 import coffer.node.config.HostFolder;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
-import coffer.node.config.NodeSettings;
 import coffer.node.config.StartException;
 import coffer.node.folder.host.HostSecrets;
 import coffer.node.index.checkpoint.MirroredGroup;
@@ -52,18 +52,18 @@ final class MirroredStore implements AutoCloseable {
   /** Drives that are not in it serve. */
   final Map<Path, MirrorDrive.Use> uses = new ConcurrentHashMap<>();
 
-  private final NodeSettings settings;
+  private final NodeConfiguration settings;
   private final DataFolder folder;
   private final IndexRows zone;
   private final StandaloneLogs logs;
 
   /** The settings for the folders {@code d0}, the data folder, to {@code d<count - 1>}. */
-  static NodeSettings settings(Path root, int count) {
+  static NodeConfiguration settings(Path root, int count) {
     var words = new ArrayList<>(List.of("--data", root.resolve("d0").toString()));
     for (int drive = 1; drive < count; drive++) {
       words.addAll(List.of("--drive", root.resolve("d" + drive).toString()));
     }
-    return NodeSettings.of(NodeOptions.parsePlain(words).orElseThrow(), Map.of());
+    return NodeConfiguration.of(NodeOptions.parsePlain(words).orElseThrow(), Map.of());
   }
 
   static HostFolder host(Path root) {
@@ -78,7 +78,7 @@ final class MirroredStore implements AutoCloseable {
   }
 
   /** Drives whose folders do not exist are out of service. */
-  MirroredStore(NodeSettings settings) {
+  MirroredStore(NodeConfiguration settings) {
     this.settings = settings;
     var host = host(settings.data().resolveSibling(""));
     home = Home.choose(settings, host, Set.of(), TIMEOUTS);

@@ -3,7 +3,7 @@ package coffer.node.folder.mirror;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import coffer.node.config.HostFolder;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.StartException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +27,7 @@ abstract class MirrorsFixture {
     return drive(number).resolve("mirror");
   }
 
-  NodeSettings settings(int drives) {
+  NodeConfiguration settings(int drives) {
     return MirroredStore.settings(root(), drives);
   }
 

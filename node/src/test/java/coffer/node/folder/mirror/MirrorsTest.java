@@ -12,7 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.kms.durable.DurableFile;
 import coffer.kms.rootkey.VitalFile;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.config.StartException;
 import coffer.node.digest.Digests;
 import coffer.node.folder.FolderLocation;
@@ -339,7 +339,7 @@ final class MirrorsTest extends MirrorsFixture {
     assertTrue(refusal(2).contains("may belong to one"));
   }
 
-  private static void replaceKey(NodeSettings home) {
+  private static void replaceKey(NodeConfiguration home) {
     try {
       DurableFile.replace(home.data().resolve("root-key.sealed"), new byte[] {1});
       Files.delete(home.data().resolve("root-key"));

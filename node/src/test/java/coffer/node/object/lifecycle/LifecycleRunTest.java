@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.kms.ring.Bookmarks;
 import coffer.metrics.Metrics;
-import coffer.node.config.NodeSettings;
+import coffer.node.config.NodeConfiguration;
 import coffer.node.index.MemoryIndex;
 import coffer.node.index.ObjectIndex;
 import coffer.node.index.call.IndexCall;
@@ -13,6 +13,7 @@ import coffer.node.index.database.IndexRows;
 import coffer.node.index.record.Extent;
 import coffer.node.index.record.PagedObject;
 import coffer.node.index.record.Samples;
+import coffer.node.storage.quarantine.Quarantine;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
@@ -182,7 +183,7 @@ final class LifecycleRunTest {
     return new LifecycleRun(
         new AccountBuckets(index, () -> Set.of("000000000000")),
         bucket -> leads,
-        new NodeSettings.Lifecycle(interval, DAY, INTERVAL, INTERVAL),
+        new NodeConfiguration.Lifecycle(interval, DAY, INTERVAL, INTERVAL, Quarantine.USUAL_PERIOD),
         () -> Optional.of(now).filter(time -> trusted),
         () -> nanos,
         saved,

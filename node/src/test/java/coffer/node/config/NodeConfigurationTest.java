@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-final class NodeSettingsTest {
+final class NodeConfigurationTest {
   @TempDir Path folder;
 
   @Test
@@ -240,8 +240,8 @@ final class NodeSettingsTest {
     return Files.writeString(folder.resolve("coffer.conf"), text);
   }
 
-  private static NodeSettings settings(Map<String, String> environment, String... line) {
+  private static NodeConfiguration settings(Map<String, String> environment, String... line) {
     var options = List.of(line).subList(1, line.length).toArray(String[]::new);
-    return NodeSettings.of(NodeOptions.parse(options), environment);
+    return NodeConfiguration.of(NodeOptions.parse(options), environment);
   }
 }
