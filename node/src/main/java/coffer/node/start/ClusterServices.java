@@ -142,7 +142,7 @@ final class ClusterServices implements AutoCloseable {
                 opened.workers()),
             Optional.of(
                 new NodeHealth.Peers(
-                    peering.server(), peering.calls(), chunkCalls, peering.cluster()::membersUp)),
+                    peering.server(), peering.calls(), peering.cluster()::membersUp)),
             Optional.empty());
   }
 

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  * exceptions (16 bytes each).
  */
 public final class Agreement {
-  /** That of a node that does not answer, is of an earlier release, or cannot tell yet. */
+  /** That of a node that does not answer, or cannot tell yet. */
   public static final Agreement NONE =
       new Agreement(
           IntStream.range(0, Partitions.COUNT).mapToObj(_ -> Part.UNTOLD).toList(), Set.of());

@@ -1,23 +1,17 @@
 package coffer.node.cluster.census;
 
-import coffer.kms.stage.StageFailure;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
-import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler;
 import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Scope;
-import coffer.node.storage.replica.ChunkCalls;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
-import java.util.stream.IntStream;
 
 /**
  * The questions about copies between the nodes of a cluster, and this node's answers. Below {@link
@@ -30,8 +24,8 @@ import java.util.stream.IntStream;
  * doubt/GROUP     nothing
  * </pre>
  *
- * {@code share} takes a {@link ShareQuestion} instead, and gives an {@link Agreement}. Nodes of
- * earlier releases refuse that, are asked by the calls for chunks, and know of no damage.
+ * {@code share} takes a {@link ShareQuestion} instead, and gives an {@link Agreement}. A refusal
+ * says nothing about pieces: a node refuses while it starts.
  */
 public final class ClusterCopies implements NodeCopies, PeerHandler {
   /** The prefix of the calls. */
@@ -44,58 +38,31 @@ public final class ClusterCopies implements NodeCopies, PeerHandler {
   private static final String DOUBT = "doubt/";
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  /** The status with which a node refuses a path that it does not know. */
-  private static final int NO_HANDLER = 503;
-
   /** The status with which a node refuses a question that is malformed, or new to it. */
   private static final int MALFORMED = 400;
-
-  private static final Set<Integer> MISSING_OR_DAMAGED = Set.of(404, 410);
 
   private final OwnCopies own;
   private final ClusterView members;
   private final PeerCalls calls;
-  private final ChunkCalls chunks;
 
-  public ClusterCopies(OwnCopies own, ClusterView members, PeerCalls calls, ChunkCalls chunks) {
+  public ClusterCopies(OwnCopies own, ClusterView members, PeerCalls calls) {
     this.own = own;
     this.members = members;
     this.calls = calls;
-    this.chunks = chunks;
   }
 
   @Override
   public CompletionStage<Held> pieces(Member node, List<String> blobIds) {
-    if (isSelf(node)) {
-      return own.pieces(node, blobIds);
-    }
-    return orEarlier(
-        call(node, KNOWN, blobIds).thenApply(Held::decode),
-        () ->
-            chunks
-                .held(node, blobIds)
-                .thenApply(
-                    held ->
-                        IntStream.range(0, held.length)
-                            .filter(at -> held[at] > 0)
-                            .mapToObj(blobIds::get)
-                            .toList())
-                .thenApply(copies -> new Held(copies, Set.of(), false)));
+    return isSelf(node)
+        ? own.pieces(node, blobIds)
+        : call(node, KNOWN, blobIds).thenApply(Held::decode);
   }
 
   @Override
   public CompletionStage<Held> readablePieces(Member node, List<String> blobIds) {
-    if (isSelf(node)) {
-      return own.readablePieces(node, blobIds);
-    }
-    // Release 0.4.0 does not know the question, and reads no drive that is out of service.
-    return call(node, READABLE, blobIds)
-        .thenApply(Held::decode)
-        .exceptionallyCompose(
-            failed ->
-                status(failed) == MALFORMED
-                    ? pieces(node, blobIds)
-                    : CompletableFuture.failedStage(failed));
+    return isSelf(node)
+        ? own.readablePieces(node, blobIds)
+        : call(node, READABLE, blobIds).thenApply(Held::decode);
   }
 
   @Override
@@ -107,20 +74,9 @@ public final class ClusterCopies implements NodeCopies, PeerHandler {
 
   @Override
   public CompletionStage<Boolean> verify(Member node, String pieceId, int chunk) {
-    if (isSelf(node)) {
-      return own.verify(node, pieceId, chunk);
-    }
-    return orEarlier(
-        call(node, VERIFY + chunk, List.of(pieceId)).thenApply(answer -> answer[0] == 1),
-        () ->
-            chunks
-                .readChecked(node, pieceId, chunk)
-                .thenApply(bytes -> true)
-                .exceptionallyCompose(
-                    failed ->
-                        MISSING_OR_DAMAGED.contains(status(failed))
-                            ? CompletableFuture.completedStage(false)
-                            : CompletableFuture.failedStage(failed)));
+    return isSelf(node)
+        ? own.verify(node, pieceId, chunk)
+        : call(node, VERIFY + chunk, List.of(pieceId)).thenApply(answer -> answer[0] == 1);
   }
 
   @Override
@@ -138,24 +94,6 @@ public final class ClusterCopies implements NodeCopies, PeerHandler {
   private CompletionStage<byte[]> call(Member node, String question, List<String> blobIds) {
     var body = String.join("\n", blobIds).getBytes(StandardCharsets.US_ASCII);
     return calls.call(node, PATH + question, body, TIMEOUT);
-  }
-
-  /**
-   * Falls back to the calls of an earlier release, which see no shards. A node that is starting or
-   * busy refuses in the same way, so this is done only without layouts. A cluster that has one has
-   * no such release.
-   */
-  private <T> CompletionStage<T> orEarlier(
-      CompletionStage<T> asked, Supplier<CompletionStage<T>> earlier) {
-    return asked.exceptionallyCompose(
-        failed ->
-            status(failed) == NO_HANDLER && members.map().layouts().isEmpty()
-                ? earlier.get()
-                : CompletableFuture.failedStage(failed));
-  }
-
-  private static int status(Throwable failed) {
-    return StageFailure.cause(failed) instanceof PeerException refused ? refused.status() : 0;
   }
 
   @Override

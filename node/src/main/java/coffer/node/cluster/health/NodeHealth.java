@@ -37,7 +37,6 @@ import coffer.node.storage.drive.Drives;
 import coffer.node.storage.quarantine.Quarantine;
 import coffer.node.storage.repair.Healing;
 import coffer.node.storage.repair.LocalCopies;
-import coffer.node.storage.replica.ChunkCalls;
 import coffer.worker.Workers;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -109,8 +108,7 @@ public final class NodeHealth implements AutoCloseable {
    *
    * @param zoneMembers the number of nodes that are up in the zone's actor cluster
    */
-  public record Peers(
-      PeerServer server, PeerCalls calls, ChunkCalls chunks, IntSupplier zoneMembers) {}
+  public record Peers(PeerServer server, PeerCalls calls, IntSupplier zoneMembers) {}
 
   /**
    * @param peers empty for a standalone node
@@ -126,7 +124,7 @@ public final class NodeHealth implements AutoCloseable {
     if (peers.isPresent()) {
       var others = peers.get();
       keyFileSystem = Optional.empty();
-      copies = new ClusterCopies(own, view, others.calls(), others.chunks());
+      copies = new ClusterCopies(own, view, others.calls());
       local = new LocalHealth(parts, index.members().orElseThrow(), copies, Duration.ofSeconds(3));
       survey = new PeerSurvey(parts, others, local, this::judge);
       pace = new ClusterPace(parts.pacing(), view, others.calls());

@@ -1,10 +1,11 @@
 package coffer.node.cluster.census;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.peer.FakePeerCalls;
 import coffer.node.peer.PeerException;
+import coffer.node.peer.PeerServer;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.Layout;
@@ -19,9 +20,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Test;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The questions to a node that serves chunks, but has no handler for the census. */
+/**
+ * The questions to a node that is starting: it serves chunks, but has no handler for the census.
+ */
 final class ClusterCopiesTest {
   private static final String BLOB = "03" + "a".repeat(30);
 
@@ -29,8 +35,27 @@ final class ClusterCopiesTest {
   private final MemoryCluster.Node self = cluster.nodes.getFirst();
   private final MemoryCluster.Node other = cluster.nodes.getLast();
 
-  private CompletableFuture<NodeCopies.Held> ask(Map<Scope, Layout> layouts) {
-    FakePeerCalls refusing =
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void refusalOfAStartingNodeIsNoEvidence(boolean withLayout) {
+    other.disk.blobs.put(BLOB, List.of(new byte[1]));
+    var layout = new Layout(1, SlotTable.of(1, (_, _) -> other.member.nodeId()), Optional.empty());
+    var copies = refusedCopies(withLayout ? Map.of(new Scope.Region(), layout) : Map.of());
+    var absent = "03" + "b".repeat(30);
+    for (var blob : List.of(BLOB, absent)) {
+      assertRefused(copies.pieces(other.member, List.of(blob)));
+      assertRefused(copies.readablePieces(other.member, List.of(blob)));
+      assertRefused(copies.verify(other.member, blob, 0));
+    }
+  }
+
+  private static void assertRefused(CompletionStage<?> answer) {
+    var failure = assertThrows(CompletionException.class, answer.toCompletableFuture()::join);
+    assertTrue(PeerServer.saysNoHandler(failure), failure::toString);
+  }
+
+  private ClusterCopies refusedCopies(Map<Scope, Layout> layouts) {
+    FakePeerCalls starting =
         (_, _, _, _) ->
             CompletableFuture.failedStage(
                 new PeerException(PeerException.Kind.REFUSED, 503, "no handler for this path"));
@@ -40,21 +65,6 @@ final class ClusterCopiesTest {
             self.disk,
             new LocalCopies(self.disk, Optional.empty(), new Workers()),
             new OwnShare(List.of(), new CountingBlobList(List::of), view));
-    return new ClusterCopies(own, view, refusing, self.calls)
-        .pieces(other.member, List.of(BLOB))
-        .toCompletableFuture();
-  }
-
-  @Test
-  void startingNodeDoesNotPassForOneWithoutShards() {
-    other.disk.blobs.put(BLOB + "020100", List.of(new byte[1]));
-    var layout = new Layout(1, SlotTable.of(1, (_, _) -> other.member.nodeId()), Optional.empty());
-    assertTrue(ask(Map.of(new Scope.Region(), layout)).isCompletedExceptionally());
-  }
-
-  @Test
-  void nodeOfAnEarlierReleaseIsAskedForItsCopies() {
-    other.disk.blobs.put(BLOB, List.of(new byte[1]));
-    assertEquals(List.of(BLOB), ask(Map.of()).join().pieces());
+    return new ClusterCopies(own, view, starting);
   }
 }

@@ -117,16 +117,6 @@ final class CountTest {
   }
 
   @Test
-  void aNodeOfAnEarlierReleaseIsAskedForEachBlob() throws InterruptedException {
-    var node = cluster.nodes.getLast();
-    node.earlierRelease = true;
-    var all = Set.copyOf(node.disk.blobs.keySet());
-    node.disk.blobs.remove(all.iterator().next());
-    assertEquals(1, counting.count().in(State.DEGRADED));
-    assertEquals(all, counting.asked);
-  }
-
-  @Test
   void nodesThatAreBehindDoNotVouchForWhatTheyHaveNotSeen() throws InterruptedException {
     var unseen =
         Stream.generate(counting::id)

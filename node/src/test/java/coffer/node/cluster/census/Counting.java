@@ -131,7 +131,7 @@ public final class Counting implements AutoCloseable {
 
   private void answerWith(Node node, OwnShare share) {
     var own = new OwnCopies(node.disk, cluster.repair.copies(node), share);
-    var handler = new ClusterCopies(own, node, cluster.network, node.calls);
+    var handler = new ClusterCopies(own, node, cluster.network);
     copies.put(node, handler);
     node.handlers.put(ClusterCopies.PATH, handler);
   }
