@@ -56,7 +56,7 @@ public final class AdminCall {
    * Calls an operation on a node, which may be this one, as a part of this call: it is neither
    * authorized nor audited again. Blocks.
    *
-   * @throws AdminException if it fails, or the node is down or of release 0.3.0
+   * @throws AdminException if it fails, or the node is down or starting
    */
   public <I, O> O ask(AdminNode node, AdminRoute<I, O> route, I input) {
     try (var reader = api.within(caller, node, route, input)) {

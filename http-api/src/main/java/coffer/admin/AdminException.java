@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * secret.
  */
 public final class AdminException extends RuntimeException {
-  /** The code if the node has no such operation, as no node of release 0.3.0 has. */
+  /** The code if the node has no such operation. */
   public static final String NOT_SUPPORTED = "NotSupported";
 
   /** The code if no node answered, or its answer was cut off. */

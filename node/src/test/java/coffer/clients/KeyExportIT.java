@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.admin.FolderStatus;
+import coffer.node.admin.AdminClient;
 import coffer.node.backup.Backup;
 import coffer.node.backup.place.FolderPlace;
 import coffer.node.backup.service.KeyCustody;
@@ -52,7 +52,7 @@ final class KeyExportIT {
       var made = Coffer.launch(UNDECLARED, "backup", to, "--data=" + data);
       assertEnds(1, "coffer root-key export", made);
       assertEnds(1, "coffer root-key export", Coffer.launch(UNDECLARED, "backup", "verify", to));
-      assertEquals(null, FolderStatus.of(data).lastBackup());
+      assertEquals(null, AdminClient.statusOf(data).lastBackup());
 
       assertRefusesOtherPlaces(data);
       assertEquals(KeyCustody.ON_MACHINE, backUp(server));

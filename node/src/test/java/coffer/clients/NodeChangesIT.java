@@ -10,7 +10,6 @@ import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.DataFolder;
 import coffer.node.peer.HttpPeerCalls;
 import coffer.node.peer.Member;
-import coffer.node.peer.PeerException;
 import coffer.node.peer.ReleasedMessages;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.peer.tls.NodeName;
@@ -26,7 +25,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLContext;
@@ -162,23 +160,11 @@ final class NodeChangesIT {
         try (var rows = calls.open(to, "/snapshot/region", Duration.ofSeconds(10))) {
           assertTrue(rows.read() >= 0);
         }
-        for (var path : List.of("/membership/leave/nobody", "/membership/remove/nobody")) {
-          assertEquals(404, refusal(calls, to, path), path);
-        }
       }
     }
   }
 
   private static byte[] call(HttpPeerCalls calls, Member to, String path, byte[] body) {
     return calls.call(to, path, body, Duration.ofSeconds(10)).toCompletableFuture().join();
-  }
-
-  private static int refusal(HttpPeerCalls calls, Member to, String path) {
-    try {
-      call(calls, to, path, new byte[0]);
-      return 200;
-    } catch (CompletionException refused) {
-      return refused.getCause() instanceof PeerException why ? why.status() : 0;
-    }
   }
 }

@@ -53,7 +53,7 @@ final class ThreadsTest {
           "a blocking answer to one request or call",
           """
           AdminApi JobCalls SqsEndpoint ForwardedMessages Webhooks SiteTrial BlobRead Feeds
-          TraceRoutes MembershipHandler Greetings JoinServer CapacityCalls RecoveryHandler IndexNode
+          TraceRoutes Greetings JoinServer CapacityCalls RecoveryHandler IndexNode
           RotationMember OwnShare PeerSurvey GroupHistories MembershipChanges Rewrapping ReencryptObject
           VacantPartitions ListHandler GroupBlobLists\
           """,

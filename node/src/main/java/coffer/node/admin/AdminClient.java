@@ -7,6 +7,7 @@ import coffer.admin.AdminRoute;
 import coffer.node.client.Answer;
 import coffer.node.client.SignedClient;
 import coffer.node.cluster.join.ClusterAccess;
+import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeConfiguration;
 import coffer.store.text.XmlElement;
@@ -55,6 +56,13 @@ public final class AdminClient implements AutoCloseable {
   /** For the node at the endpoint of a client, which is closed with this one. */
   public static AdminClient of(SignedClient client) {
     return new AdminClient(new PortTransport(client), null);
+  }
+
+  /** The status from the node that serves a data folder. Blocks. */
+  public static ClusterStatus statusOf(Path data) {
+    try (var admin = ofFolder(data)) {
+      return admin.call(StatusRoutes.STATUS);
+    }
   }
 
   /**

@@ -19,7 +19,7 @@ public final class CredentialRoutes {
   /**
    * The new access key.
    *
-   * @param everywhere false if a node did not answer
+   * @param everywhere always true; commands of release 0.5.0 fail without it
    */
   public record Rotated(String accessKeyId, boolean everywhere) {}
 
@@ -30,8 +30,7 @@ public final class CredentialRoutes {
         ROTATE,
         (_, _) ->
             switch (rotation.get()) {
-              case Rotation.Done(var accessKeyId, var everywhere) ->
-                  new Rotated(accessKeyId, everywhere);
+              case Rotation.Done(var accessKeyId) -> new Rotated(accessKeyId, true);
               case Rotation.Failed(var reason) -> throw AdminException.conflict(reason);
             });
   }

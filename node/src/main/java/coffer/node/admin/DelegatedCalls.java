@@ -20,8 +20,8 @@ import java.util.function.Function;
 
 /**
  * The requests of IAM and S3 that the admin API also has, by whichever route is open to the caller.
- * On the S3 port their own signed routes come first: tenants have only those, and so has release
- * 0.3.0. Calls block, and fail with {@link RemoteFailure} where the operation refuses.
+ * On the S3 port their own signed routes come first: tenants have only those. Calls block, and fail
+ * with {@link RemoteFailure} where the operation refuses.
  *
  * @param signed empty for the socket, and for calls that are forwarded
  */

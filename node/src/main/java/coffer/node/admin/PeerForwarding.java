@@ -78,10 +78,7 @@ public record PeerForwarding(Members members, PeerCalls calls) implements AdminN
               name + " did not answer, and may have carried out the call: " + Reason.of(failed));
       case REFUSED ->
           PeerServer.saysNoHandler(failed)
-              ? AdminException.notSupported(
-                  name
-                      + " has no admin API: it runs release 0.3.0 or earlier, or is still starting."
-                      + " Upgrade it, or run the command on its machine with --data")
+              ? AdminException.unavailable(name + " is still starting")
               : AdminException.unavailable(name + " refuses the call: " + Reason.of(failed));
     };
   }

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The way from the folder of a node that is stopped, or of release 0.3.0: the command forwards its
- * calls as that node would. It tries one node after another, so calls must be safe to repeat.
+ * The way from the folder of a node that is stopped: the command forwards its calls as that node
+ * would. It tries one node after another, so calls must be safe to repeat.
  */
 final class PeerTransport implements AdminTransport {
   private final ClusterAccess access;

@@ -31,11 +31,10 @@ record PortTransport(SignedClient client) implements AdminTransport {
     if (failed.status() == 0) {
       return AdminException.unreachable(message);
     }
-    // Earlier releases have no page here, and no POST below /-/.
+
     if (failed.status() == 405 || (failed.status() == 404 && failed.code().isEmpty())) {
       return AdminException.notSupported(
-          client.endpoint()
-              + " has no admin API: it runs release 0.3.0 or earlier, or is not Coffer");
+          client.endpoint() + " has no admin API: it is not Coffer, or a proxy blocks that API");
     }
     var prefix = failed.code() + ": ";
     return new AdminException(

@@ -28,7 +28,7 @@ import org.apache.hc.core5.http.impl.io.SessionInputBufferImpl;
 
 /** The way through the socket in a data folder. */
 record SocketTransport(Path data) implements AdminTransport {
-  static final Duration SILENCE_MAX = Duration.ofMinutes(1);
+  private static final Duration SILENCE_MAX = Duration.ofMinutes(1);
 
   /** A change may wait for drives or a quorum, and its answer has no heartbeats. */
   private static final Duration CHANGE_MAX = Duration.ofMinutes(10);
@@ -87,10 +87,6 @@ record SocketTransport(Path data) implements AdminTransport {
     try {
       return FolderSocket.ADMIN.connect(data);
     } catch (IOException none) {
-      if (FolderSocket.BACKUP.isServed(data)) {
-        throw AdminException.notSupported(
-            "the node of " + data + " has no admin API: it runs release 0.3.0 or earlier");
-      }
       throw AdminException.unreachable(
           Files.isDirectory(data) && !Files.isExecutable(data)
               ? "this user may not enter "

@@ -2,7 +2,7 @@ package coffer.node.cli;
 
 import coffer.admin.AdminException;
 import coffer.kms.stage.Reason;
-import coffer.node.admin.FolderStatus;
+import coffer.node.admin.AdminClient;
 import coffer.node.backup.Backup;
 import coffer.node.backup.Prune;
 import coffer.node.backup.Verification;
@@ -179,10 +179,11 @@ final class BackupCommand implements Runnable {
     }
   }
 
-  private static boolean hasTwoHistories(Path data) {
+  private boolean hasTwoHistories(Path data) {
     try {
-      return FolderStatus.of(data).hasTwoHistories();
-    } catch (AdminException earlierRelease) {
+      return AdminClient.statusOf(data).hasTwoHistories();
+    } catch (AdminException silent) {
+      place.tell("warning: the health of the store is unknown: " + Reason.of(silent));
       return false;
     }
   }

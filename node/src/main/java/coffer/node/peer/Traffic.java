@@ -40,7 +40,7 @@ public enum Traffic {
   STREAMS(32, 512);
 
   /** The path of a probe. Earlier releases refuse it, which is an answer too. */
-  static final String PING = "/ping";
+  public static final String PING = "/ping";
 
   static final String GREET = "/greet";
 

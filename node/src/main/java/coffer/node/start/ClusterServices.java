@@ -2,7 +2,6 @@ package coffer.node.start;
 
 import coffer.audit.AuditShelf;
 import coffer.node.backup.service.BackupService;
-import coffer.node.cluster.MembershipHandler;
 import coffer.node.cluster.health.NodeHealth;
 import coffer.node.cluster.layout.Layouts;
 import coffer.node.cluster.status.StopCheck;
@@ -163,8 +162,7 @@ final class ClusterServices implements AutoCloseable {
     server.register(ListHandler.PATH, GroupBlobLists.handler(index));
     health.start();
     layouts.start(server);
-    server.register(
-        MembershipHandler.PATH, new MembershipHandler(index, layouts::objectionToLeaving));
+
     var events = index.events();
     var keeping = workers.onDemand("saving the list of members", peering::keepMembers);
     events.onMembers(_ -> keeping.wake());

@@ -267,7 +267,6 @@ final class KeyServices {
             saved,
             file,
             credentials -> identities(accounts(settings, credentials)),
-            () -> base.index().require(FeatureCheck.ROOT_CREDENTIALS),
             base.workers());
     stopWith.accept("root user", user);
     return Optional.of(user);

@@ -110,7 +110,6 @@ final class MemberStart {
             id -> others.members().byId(id).isPresent(),
             index::lacksMember,
             () -> index.replicas().getFirst().rows().applied().index(),
-            server::hasRefused,
             rootKeys));
     server.register(
         RecoveryHandler.PATH,

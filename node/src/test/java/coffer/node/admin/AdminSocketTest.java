@@ -10,18 +10,12 @@ import coffer.admin.AdminNode;
 import coffer.admin.AdminNodes;
 import coffer.admin.AdminRecord;
 import coffer.admin.AdminRoute;
-import coffer.node.cluster.check.JsonLines;
-import coffer.node.peer.FolderSocket;
-import java.io.DataInputStream;
 import java.io.IOException;
-import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -127,35 +121,10 @@ final class AdminSocketTest {
   }
 
   @Test
-  void asksRelease030ForItsStatusInItsOwnWay() throws Exception {
-    socket.close();
-    try (var earlier = FolderSocket.BACKUP.listen(data)) {
-      var status =
-          CompletableFuture.supplyAsync(() -> FolderStatus.of(data), Thread::startVirtualThread);
-      // The first connection only looks whether a node is there.
-      earlier.accept().close();
-      try (var asking = earlier.accept()) {
-        var in = new DataInputStream(Channels.newInputStream(asking));
-        assertEquals(-1, in.readInt());
-        assertEquals(Map.of("question", "status"), JsonLines.read(in, Map.class));
-        JsonLines.write(
-            Channels.newOutputStream(asking),
-            Map.of("cluster", "c1", "nodes", List.of(), "groups", List.of()));
-      }
-      assertEquals("c1", status.get(10, TimeUnit.SECONDS).cluster());
-    }
-  }
-
-  @Test
-  void tellsAnEarlierReleaseFromNoNode() throws IOException {
+  void folderWithoutASocketIsUnreachable() throws IOException {
     socket.close();
     assertEquals(
         AdminException.UNREACHABLE,
         assertThrows(AdminException.class, () -> client.call(AdminApi.NODES)).code());
-    try (var _ = FolderSocket.BACKUP.listen(data)) {
-      assertEquals(
-          AdminException.NOT_SUPPORTED,
-          assertThrows(AdminException.class, () -> client.call(AdminApi.NODES)).code());
-    }
   }
 }

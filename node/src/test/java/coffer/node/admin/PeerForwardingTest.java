@@ -92,14 +92,10 @@ final class PeerForwardingTest {
   }
 
   @Test
-  void tellsAnEarlierReleaseFromANodeThatIsDown() {
-    var old = assertThrows(AdminException.class, () -> client.call(AdminApi.NODES));
-    assertEquals(AdminException.NOT_SUPPORTED, old.code());
-    assertTrue(
-        old.body()
-            .message()
-            .startsWith("node zone1-az1/n2 has no admin API: it runs release 0.3.0"),
-        old::getMessage);
+  void tellsAStartingNodeFromOneThatIsDown() {
+    var starting = assertThrows(AdminException.class, () -> client.call(AdminApi.NODES));
+    assertEquals(
+        AdminException.unavailable("node zone1-az1/n2 is still starting").body(), starting.body());
     far.server().close();
     assertEquals(
         AdminException.UNREACHABLE,

@@ -18,10 +18,4 @@ final class PartialSuccessTest {
         StartException.class, () -> ClusterCommand.Up.requireHealthy(Optional.of(List.of(down))));
     assertThrows(StartException.class, () -> ClusterCommand.Up.requireHealthy(Optional.empty()));
   }
-
-  @Test
-  void rotationThatANodeHasMissedIsNoSuccess() {
-    RootCredentialsCommand.requireEverywhere(true);
-    assertThrows(StartException.class, () -> RootCredentialsCommand.requireEverywhere(false));
-  }
 }

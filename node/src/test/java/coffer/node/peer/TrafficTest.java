@@ -3,7 +3,6 @@ package coffer.node.peer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import coffer.node.bucket.RemoteSessions;
-import coffer.node.cluster.MembershipHandler;
 import coffer.node.cluster.census.ClusterCopies;
 import coffer.node.cluster.discovery.Greetings;
 import coffer.node.cluster.recover.Fence;
@@ -30,7 +29,6 @@ final class TrafficTest {
             FeatureCheck.PATH,
             GroupHistories.PATH,
             Fence.PATH,
-            MembershipHandler.PATH,
             RecoveryHandler.PATH)) {
       assertEquals(Traffic.CONTROL, Traffic.of(path), path);
     }

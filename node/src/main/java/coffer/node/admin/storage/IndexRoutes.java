@@ -10,7 +10,6 @@ import coffer.node.cluster.status.IndexNodes;
 import coffer.node.cluster.status.IndexNodes.OlderBuckets;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.cluster.topology.VoterPolicy;
-import coffer.node.index.FeatureCheck;
 import coffer.node.index.GroupRows;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.Member;
@@ -97,7 +96,7 @@ public record IndexRoutes(IndexNode index, Supplier<ClusterStatus> status) {
 
   private IndexNodes set(Choice asked, AdminCall call) {
     requireCluster();
-    index.require(FeatureCheck.INDEX_NODES).toCompletableFuture().join();
+
     var named =
         asked.nodes().stream().map(word -> AdminNode.named(word, call.nodes()).id()).toList();
     var alive =

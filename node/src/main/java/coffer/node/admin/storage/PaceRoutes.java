@@ -11,7 +11,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The operations on the rates of repair and scrub. They reach nodes of 0.3.0 with {@code all}. */
+/** The operations on the rates of repair and scrub. */
 public record PaceRoutes(Function<Question.Pace, CompletionStage<NodePace.All>> pace) {
   /** The node that is asked, or all. */
   public record Nodes(boolean all) {}

@@ -2,10 +2,8 @@ package coffer.node.admin.storage;
 
 import coffer.admin.AdminException;
 import coffer.node.cluster.status.ClusterStatus;
-import coffer.node.index.FeatureCheck;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.Member;
-import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.placement.Scope;
 import java.util.List;
 import java.util.function.Supplier;
@@ -22,11 +20,8 @@ record ZoneRemoval(IndexNode index, Supplier<ClusterStatus> status) {
   /** Closes the zone if this is its last node. For one that is down, the finish decides. */
   void beforeStart(Member node) {
     requireOrderly(node, index.view().all());
-    if (isLast(node)) {
-      index.require(FeatureCheck.ZONE_REMOVAL).toCompletableFuture().join();
-      if (isAlive(node)) {
-        close(node);
-      }
+    if (isLast(node) && isAlive(node)) {
+      close(node);
     }
   }
 
@@ -63,11 +58,10 @@ record ZoneRemoval(IndexNode index, Supplier<ClusterStatus> status) {
 
   /** Lets the zone take buckets again if one of its nodes stays. */
   void reopenIfKept(String zone) {
-    if (index.level().reached(FeatureLevel.REVOCATION)) {
-      index.regionCaughtUp().toCompletableFuture().join();
-      if (index.view().ofZone(zone).stream().anyMatch(ZoneRemoval::stays)) {
-        index.memberChanges().closeZone(zone, false).toCompletableFuture().join();
-      }
+
+    index.regionCaughtUp().toCompletableFuture().join();
+    if (index.view().ofZone(zone).stream().anyMatch(ZoneRemoval::stays)) {
+      index.memberChanges().closeZone(zone, false).toCompletableFuture().join();
     }
   }
 

@@ -1,7 +1,7 @@
 package coffer.node.cli.doctor;
 
 import coffer.admin.AdminException;
-import coffer.node.admin.FolderStatus;
+import coffer.node.admin.AdminClient;
 import coffer.node.cluster.status.Condition;
 import coffer.node.cluster.status.ConditionKind;
 import coffer.node.peer.FolderSocket;
@@ -30,12 +30,11 @@ final class HealthChecks {
           Finding.warning(SUBJECT, "unknown, because no node is running on this folder"));
     }
     try {
-      return of(FolderStatus.of(data).conditions());
+      return of(AdminClient.statusOf(data).conditions());
     } catch (AdminException silent) {
       return List.of(
           Finding.warning(
-              SUBJECT,
-              "unknown: the node has stopped, or runs an earlier release. Try coffer status"));
+              SUBJECT, "unknown: the node is starting, or has stopped. Try coffer status"));
     }
   }
 

@@ -3,7 +3,6 @@ package coffer.node.cli.option;
 import coffer.admin.AdminException;
 import coffer.node.admin.AdminClient;
 import coffer.node.admin.EndpointRoutes;
-import coffer.node.admin.FolderStatus;
 import coffer.node.client.SignedClient;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.config.NodeConfiguration;
@@ -29,15 +28,9 @@ record LocalNode(FolderOptions folder, NodeConfiguration settings) {
   }
 
   ClusterStatus status() {
-    if (isClosed(settings.data())) {
-      return configured().status();
-    }
-    try {
-      return FolderStatus.of(settings.data());
-    } catch (AdminException failed) {
-      requireEarlierRelease(failed);
-      return configured().status();
-    }
+    return isClosed(settings.data())
+        ? configured().status()
+        : AdminClient.statusOf(settings.data());
   }
 
   boolean isReady() {
@@ -46,9 +39,6 @@ record LocalNode(FolderOptions folder, NodeConfiguration settings) {
     }
     try (var admin = AdminClient.ofFolder(settings.data())) {
       return admin.call(EndpointRoutes.ENDPOINT).ready();
-    } catch (AdminException failed) {
-      requireEarlierRelease(failed);
-      return configured().isReady();
     }
   }
 
@@ -74,12 +64,6 @@ record LocalNode(FolderOptions folder, NodeConfiguration settings) {
               variables.remove("AWS_SESSION_TOKEN");
             });
     return at(other.orElse(endpoint.url()), variables).signedWithinCluster();
-  }
-
-  private static void requireEarlierRelease(AdminException failed) {
-    if (!failed.code().equals(AdminException.NOT_SUPPORTED)) {
-      throw failed;
-    }
   }
 
   /** The port of the settings, which the options of {@code coffer serve} may have overridden. */

@@ -151,7 +151,7 @@ public abstract sealed class SharedOptions permits StoreOptions, SharedOptions.W
     }
   }
 
-  /** As {@link #status}, whatever {@code --node} names; also from a node of release 0.3.0. */
+  /** As {@link #status}, whatever {@code --node} names. */
   public ClusterStatus statusOfAnyNode() {
     try {
       return isLocal() ? new LocalNode(folder).status() : server().status();

@@ -86,10 +86,7 @@ public final class RotationMember implements PeerHandler {
   }
 
   private static AuthorityReport.Node failed(Member member, Throwable failure) {
-    var reason =
-        PeerServer.saysNoHandler(failure)
-            ? "it is still starting, or runs a release before 0.5.0"
-            : Reason.of(failure);
+    var reason = PeerServer.saysNoHandler(failure) ? "it is still starting" : Reason.of(failure);
     return new AuthorityReport.Node(StatusPage.place(member), null, false, reason);
   }
 

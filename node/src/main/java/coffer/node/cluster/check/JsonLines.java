@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 
 /** Values as lines of JSON on a stream. Blocks. */
 public final class JsonLines {
-  /** Above the longest key with every byte escaped, and the status of the largest cluster. */
+  /** Above the longest key with every byte escaped. */
   private static final int LINE_BYTES_MAX = 4 << 20;
 
   private JsonLines() {}
@@ -24,7 +24,7 @@ public final class JsonLines {
   /**
    * @throws IOException also when the stream ends first, or the line is something else
    */
-  public static <T> T read(InputStream in, Class<T> type) throws IOException {
+  private static <T> T read(InputStream in, Class<T> type) throws IOException {
     var line = new ByteArrayOutputStream();
     for (int next = in.read(); next != '\n'; next = in.read()) {
       if (next < 0 || line.size() == LINE_BYTES_MAX) {

@@ -1,21 +1,16 @@
 package coffer.node.cluster.credentials;
 
 import coffer.kms.stage.Reason;
-import coffer.kms.stage.StageFailure;
 import coffer.node.config.RootCredentials;
 import coffer.node.config.StartException;
-import coffer.store.Failure;
-import coffer.store.StoreException;
 import coffer.store.identity.ConfiguredIdentities.Credentials;
 import coffer.store.identity.Identities;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
 import java.time.Duration;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +25,7 @@ public final class RootUser implements AutoCloseable {
   private final RootCredentialsRow row;
   private final RotatedIdentities identities;
   private final Consumer<Credentials> file;
-  private final Supplier<CompletionStage<Void>> allFollow;
+
   private final Worker saving;
   private Credentials saved;
 
@@ -38,21 +33,18 @@ public final class RootUser implements AutoCloseable {
    * @param saved the credentials in the file
    * @param file replaces the content of the file
    * @param configured the identities for given root credentials
-   * @param allFollow fails with {@link StoreException} unless all other nodes say that they know
-   *     rotations
    */
   public RootUser(
       RootCredentialsRow row,
       Credentials saved,
       Consumer<Credentials> file,
       Function<Credentials, Identities> configured,
-      Supplier<CompletionStage<Void>> allFollow,
       Workers workers) {
     this.row = row;
     this.identities = new RotatedIdentities(row, saved, configured);
     this.saved = saved;
     this.file = file;
-    this.allFollow = allFollow;
+
     saving = workers.every(Duration.ofSeconds(1), "saving rotated root credentials", this::save);
     saving.runNow(Worker.IDLE);
   }
@@ -69,17 +61,6 @@ public final class RootUser implements AutoCloseable {
 
   /** Replaces the credentials of all nodes by new random ones. Blocks. */
   public Rotation rotate() {
-    boolean everywhere = true;
-    try {
-      allFollow.get().toCompletableFuture().join();
-    } catch (CompletionException failed) {
-      if (StageFailure.cause(failed) instanceof StoreException refusal
-          && refusal.failure() == Failure.NOT_SUPPORTED) {
-        return new Rotation.Failed("nothing was changed. " + refusal.getMessage());
-      }
-      // Credentials that have leaked cannot wait for a node that is down.
-      everywhere = false;
-    }
     var next = RootCredentials.generate();
     try {
       if (!row.write(next).toCompletableFuture().join()) {
@@ -100,7 +81,7 @@ public final class RootUser implements AutoCloseable {
     } catch (StartException unsaved) {
       return new Rotation.Failed("the old credentials are revoked, but " + Reason.of(unsaved));
     }
-    return new Rotation.Done(next.accessKeyId(), everywhere);
+    return new Rotation.Done(next.accessKeyId());
   }
 
   private synchronized void save() {

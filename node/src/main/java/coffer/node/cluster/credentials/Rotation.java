@@ -9,10 +9,7 @@ public sealed interface Rotation {
               + " COFFER_ROOT_ACCESS_KEY_ID and COFFER_ROOT_SECRET_ACCESS_KEY, and restart the"
               + " nodes one at a time");
 
-  /**
-   * @param everywhere false if a node did not answer
-   */
-  record Done(String accessKeyId, boolean everywhere) implements Rotation {}
+  record Done(String accessKeyId) implements Rotation {}
 
   /**
    * @param reason a sentence for the operator

@@ -199,7 +199,7 @@ public final class Discovery implements AutoCloseable {
           at,
           fenced
               ? "that node has fenced this one"
-              : "that node tells no addresses: it is starting, or runs an earlier release");
+              : "that node tells no addresses: it is starting");
     } catch (IOException silent) {
       report(
           Level.WARN,

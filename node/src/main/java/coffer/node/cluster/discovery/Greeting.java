@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param run random for each start, since two addresses may lead to one process
  * @param members in an answer: all nodes, where the answering one dials them
  * @param twin in an answer: where another process runs as the caller
- * @param roster the members in the sender's rows; absent while it starts, and up to release 0.4.0
+ * @param roster the members in the sender's rows; absent while it starts
  */
 record Greeting(
     Member self, String run, List<Member> members, @Nullable Member twin, @Nullable Roster roster) {

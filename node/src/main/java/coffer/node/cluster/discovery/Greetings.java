@@ -106,9 +106,14 @@ public final class Greetings implements PeerHandler {
     book.found(member);
   }
 
-  /** Empty if the node is not there. */
+  /** Empty if the node is not there, or refuses the call. */
   Optional<Greeting> greet(Member other) {
-    return call(other, own(), TIMEOUT);
+    try {
+      return Optional.of(
+          receive(calls.call(other, PATH, own(), TIMEOUT).toCompletableFuture().join()));
+    } catch (CompletionException unanswered) {
+      return Optional.empty();
+    }
   }
 
   /**
@@ -147,20 +152,13 @@ public final class Greetings implements PeerHandler {
   }
 
   private boolean runsBeside(Member member, String knownRun) {
-    return call(member, NOTHING, PROBE_TIMEOUT)
-        .filter(its -> !its.run().equals(knownRun))
-        .isPresent();
-  }
-
-  private Optional<Greeting> call(Member to, byte[] body, Duration timeout) {
     try {
-      return Optional.of(receive(calls.call(to, PATH, body, timeout).toCompletableFuture().join()));
+      var answer = calls.call(member, PATH, NOTHING, PROBE_TIMEOUT).toCompletableFuture().join();
+      return !receive(answer).run().equals(knownRun);
     } catch (CompletionException failed) {
-      // An earlier release refuses the call, but its certificate has shown that it is there.
+      // A node that is starting refuses the call, but its certificate has shown that it is there.
       return StageFailure.cause(failed) instanceof PeerException why
-              && why.kind() == PeerException.Kind.REFUSED
-          ? Optional.of(new Greeting(to, "", List.of(), null, null))
-          : Optional.empty();
+          && why.kind() == PeerException.Kind.REFUSED;
     }
   }
 

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 
 /**
  * The calls between nodes about their pace, both sides: for the latency of their clients, and for
- * their limits. Earlier releases answer them with 404. Never blocks.
+ * their limits. Never blocks.
  */
 final class ClusterPace implements PeerHandler, Pacing.Peers {
   static final String PATH = "/pace/";
@@ -94,12 +94,7 @@ final class ClusterPace implements PeerHandler, Pacing.Peers {
     return calls
         .call(node, PATH + LIMITS, json(asked), LIMITS_TIMEOUT)
         .thenApply(answer -> StatusPage.parse(answer, NodePace.class))
-        .exceptionally(
-            failure ->
-                new NodePace(
-                    StatusPage.place(node),
-                    null,
-                    isOutdated(failure) ? "it runs an earlier release" : "it does not answer"));
+        .exceptionally(_ -> new NodePace(StatusPage.place(node), null, "it does not answer"));
   }
 
   private Stream<Member> others() {
@@ -117,10 +112,6 @@ final class ClusterPace implements PeerHandler, Pacing.Peers {
   private static boolean wasReached(Throwable failure) {
     return StageFailure.cause(failure) instanceof PeerException failed
         && failed.kind() != PeerException.Kind.UNREACHED;
-  }
-
-  private static boolean isOutdated(Throwable failure) {
-    return PeerException.hasStatus(failure, 404);
   }
 
   private static byte[] json(Object value) {

@@ -1,6 +1,5 @@
 package coffer.node.cluster.health;
 
-import coffer.kms.envelope.SealedKey;
 import coffer.kms.key.KeyStates;
 import coffer.kms.rootkey.RootKeySource;
 import coffer.node.cluster.census.ClusterCopies;
@@ -27,7 +26,6 @@ import coffer.node.index.LastBackup;
 import coffer.node.object.dependents.PendingDeletions;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerServer;
-import coffer.node.peer.level.FeatureLevel;
 import coffer.node.runtime.clock.NodeClock;
 import coffer.node.runtime.pace.Pacing;
 import coffer.node.storage.SuspectChunks;
@@ -48,7 +46,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -138,10 +135,8 @@ public final class NodeHealth implements AutoCloseable {
     }
     var asked = peers.map(others -> new StoreCheck.Peers(others.calls(), index::caughtUp));
     var keys = new KeyStates(index.keyRing());
-    // A node of an earlier release could not pass such a finding on.
-    Predicate<SealedKey> keyGone =
-        key -> keys.isGone(key) && index.level().reached(FeatureLevel.REVOCATION);
-    check = new StoreCheck(local.groups(), copies, keyGone, view, asked, mirrors);
+
+    check = new StoreCheck(local.groups(), copies, keys::isGone, view, asked, mirrors);
   }
 
   private static Optional<String> fileSystemOf(RootKeySource key) {

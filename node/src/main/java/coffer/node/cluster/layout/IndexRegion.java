@@ -4,7 +4,6 @@ import coffer.node.index.IndexNode;
 import coffer.node.index.record.NodeCapacity;
 import coffer.node.index.record.StoredLayouts;
 import coffer.node.peer.Member;
-import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.placement.Scope;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +18,8 @@ record IndexRegion(IndexNode index, CapacityCalls calls) implements Region {
   }
 
   @Override
-  public boolean supportsLayouts() {
-    return index.known() && index.level().reached(FeatureLevel.PARTITIONS);
+  public boolean knowsMembers() {
+    return index.known();
   }
 
   @Override

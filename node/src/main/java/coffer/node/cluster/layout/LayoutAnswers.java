@@ -117,7 +117,7 @@ record LayoutAnswers(Region region, Planning planning, int minRedundancy, Instan
   }
 
   private LayoutReport plan(LayoutRequest.Change asked) {
-    requireSupport();
+    requireMembers();
     var now = now();
     return report(now, planned(now, asked));
   }
@@ -185,7 +185,7 @@ record LayoutAnswers(Region region, Planning planning, int minRedundancy, Instan
   private LayoutReport change(UnaryOperator<Draft> change, LayoutRequest question) {
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       region.catchUp();
-      requireSupport();
+      requireMembers();
       var members = region.members();
       var answers = region.capacities();
       var stored = region.stored();
@@ -206,11 +206,9 @@ record LayoutAnswers(Region region, Planning planning, int minRedundancy, Instan
     throw new Refusal("the members or the layout keep changing: try again");
   }
 
-  private void requireSupport() {
-    if (!region.supportsLayouts()) {
-      throw new Refusal(
-          "not all nodes support layouts: upgrade them first; coffer status shows which hold the"
-              + " feature level back");
+  private void requireMembers() {
+    if (!region.knowsMembers()) {
+      throw new Refusal("this node does not know the members of its cluster yet: try again");
     }
   }
 }

@@ -53,7 +53,7 @@ final class LayoutKeeper {
    * @return whether there is more to do soon
    */
   synchronized boolean keep() {
-    if (!region.leads() || !region.supportsLayouts()) {
+    if (!region.leads() || !region.knowsMembers()) {
       follow();
       planned = Optional.empty();
       return false;
@@ -81,7 +81,7 @@ final class LayoutKeeper {
 
   /** Keeps counting for how long nodes are away or back, in case this node leads later. */
   private void follow() {
-    if (region.supportsLayouts()) {
+    if (region.knowsMembers()) {
       seen.follow(region.members(), region.unreachable(), region.stored(), nanos.getAsLong());
     } else {
       seen = new Observations(outAfter);

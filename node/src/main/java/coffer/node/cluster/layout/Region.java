@@ -14,8 +14,8 @@ interface Region {
   /** Whether this node leads the region's group. */
   boolean leads();
 
-  /** Whether all members support layouts. */
-  boolean supportsLayouts();
+  /** Whether the member rows have been replicated to this node. */
+  boolean knowsMembers();
 
   /** Makes later answers include all changes before this call; fails without a leader. */
   void catchUp();

@@ -1,7 +1,6 @@
 package coffer.node.cluster.recover;
 
 import coffer.node.peer.PeerHandler;
-import coffer.node.peer.PeerServer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,8 +24,6 @@ import java.util.stream.Stream;
  * @param listed whether this node's rows, which may be stale, list the node with an id
  * @param confirmedAbsent whether the current rows lack it; fails without a quorum
  * @param applied the index of the last entry of the region that this node has applied
- * @param actsAsMember whether the node with an id has tried a call that a joining node does not
- *     make
  * @param rootKeys the fingerprints of this node's root key and of those that it has replaced, by
  *     which the caller decides on its {@link KeyErasure}
  */
@@ -35,7 +32,6 @@ public record RemovalNotices(
     Predicate<String> listed,
     Function<String, CompletionStage<Boolean>> confirmedAbsent,
     LongSupplier applied,
-    Predicate<String> actsAsMember,
     List<String> rootKeys)
     implements PeerHandler {
   /** The status of the notice. */
@@ -53,12 +49,8 @@ public record RemovalNotices(
       return fence.handle(call);
     }
     var body = new String(call.body(), StandardCharsets.UTF_8);
-    if (body.matches("[0-9]{1,18}")) {
-      return noticeIfRemoved(call, Long.parseLong(body), new Answer.Refused(REMOVED, notice()));
-    }
-    // Releases up to 0.4.0 send no body, whether they have joined or not, and stop only if fenced.
-    return body.isEmpty() && actsAsMember.test(nodeId)
-        ? noticeIfRemoved(call, 0, new Answer.Refused(403, PeerServer.FENCED))
+    return body.matches("[0-9]{1,18}")
+        ? noticeIfRemoved(call, Long.parseLong(body))
         : fence.handle(call);
   }
 
@@ -66,12 +58,12 @@ public record RemovalNotices(
     return NOTICE + " " + String.join(" ", rootKeys);
   }
 
-  /** The fingerprints in the message of a notice. Releases up to 0.5.0 send none. */
+  /** The fingerprints in the message of a notice. Release 0.5.0 sends none. */
   static List<String> rootKeysIn(String notice) {
     return Stream.of(notice.split(" ")).skip(1).toList();
   }
 
-  private CompletionStage<Answer> noticeIfRemoved(Call call, long appliedByCaller, Answer notice) {
+  private CompletionStage<Answer> noticeIfRemoved(Call call, long appliedByCaller) {
     return confirmedAbsent
         .apply(call.caller().node())
         .handle(
@@ -80,6 +72,9 @@ public record RemovalNotices(
         .toCompletableFuture()
         .completeOnTimeout(false, CONFIRMATION_SECONDS_MAX, TimeUnit.SECONDS)
         .thenCompose(
-            removed -> removed ? CompletableFuture.completedStage(notice) : fence.handle(call));
+            removed ->
+                removed
+                    ? CompletableFuture.completedStage(new Answer.Refused(REMOVED, notice()))
+                    : fence.handle(call));
   }
 }

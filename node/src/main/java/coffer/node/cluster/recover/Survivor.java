@@ -79,8 +79,7 @@ record Survivor(
   }
 
   Survivor {
-    // Earlier releases send none.
-    chosen = chosen == null ? List.of() : List.copyOf(chosen);
+    chosen = List.copyOf(chosen);
     members = List.copyOf(members);
     replicas = List.copyOf(replicas);
     fenced = Set.copyOf(fenced);

@@ -173,12 +173,6 @@ public record KeyReplacement(
     if (present.earlier().stream().anyMatch(key -> key.fingerprint().equals(wanted))) {
       throw new StartException("--new-key is " + wanted + ", an earlier root key of this store");
     }
-    for (var peer : peers.peers()) {
-      if (peer instanceof PeerKeys.Older) {
-        throw new StartException(
-            peer.name() + " runs an earlier release, or is starting: upgrade all nodes first");
-      }
-    }
     var ahead = peers.ahead(present);
     if (ahead.stream().anyMatch(peer -> peer.standing().present().equals(wanted))) {
       return;

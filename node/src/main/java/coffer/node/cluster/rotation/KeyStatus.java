@@ -90,7 +90,6 @@ public final class KeyStatus {
               + switch (peer) {
                 case PeerKeys.Known known -> text(known.standing(), newest);
                 case PeerKeys.Silent _ -> "does not answer";
-                case PeerKeys.Older _ -> "runs an earlier release: upgrade it";
               });
     }
     boolean done = own.reaches(newest, Stage.DONE) && peers.allReach(newest, Stage.DONE);

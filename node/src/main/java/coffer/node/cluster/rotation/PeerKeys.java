@@ -2,11 +2,9 @@ package coffer.node.cluster.rotation;
 
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.rootkey.Rotation.Stage;
-import coffer.kms.stage.StageFailure;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
-import coffer.node.peer.PeerException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -28,10 +26,8 @@ record PeerKeys(List<Peer> peers) {
 
   record Known(String name, KeyStanding standing) implements Peer {}
 
+  /** It is down, or refuses the question since it is starting. */
   record Silent(String name) implements Peer {}
-
-  /** Nodes of earlier releases refuse the question. */
-  record Older(String name) implements Peer {}
 
   /** Asks all members but this node; the result waits for their answers. */
   static Supplier<PeerKeys> ask(List<Member> members, String self, PeerCalls calls) {
@@ -48,12 +44,7 @@ record PeerKeys(List<Peer> peers) {
     return calls
         .call(member, PATH, new byte[0], TIMEOUT)
         .<Peer>thenApply(answer -> new Known(name, StatusPage.parse(answer, KeyStanding.class)))
-        .exceptionally(
-            failure ->
-                StageFailure.cause(failure) instanceof PeerException refused
-                        && refused.kind() == PeerException.Kind.REFUSED
-                    ? new Older(name)
-                    : new Silent(name))
+        .exceptionally(_ -> new Silent(name))
         .toCompletableFuture();
   }
 

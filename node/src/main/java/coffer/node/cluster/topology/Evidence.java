@@ -9,16 +9,10 @@ import java.util.Set;
  * @param voters the present ones
  * @param silent those that have not answered for long
  * @param unheard those that do not answer right now
- * @param earlier those of a release that, as the leader, would go back to three voters
  */
-record Evidence(
-    String leader,
-    Set<String> voters,
-    Set<String> silent,
-    Set<String> unheard,
-    Set<String> earlier) {
+record Evidence(String leader, Set<String> voters, Set<String> silent, Set<String> unheard) {
   /** For a new group whose nodes all run. */
-  static final Evidence NONE = new Evidence("", Set.of(), Set.of(), Set.of(), Set.of());
+  static final Evidence NONE = new Evidence("", Set.of(), Set.of(), Set.of());
 
   boolean votes(Member member) {
     return voters.contains(member.raftPeer());
@@ -31,10 +25,6 @@ record Evidence(
   /** A voter is given time to return, but a node must answer to become one. */
   boolean isAway(Member member) {
     return votes(member) ? silent.contains(member.raftPeer()) : !answers(member.raftPeer());
-  }
-
-  boolean isEarlier(Member member) {
-    return earlier.contains(member.raftPeer());
   }
 
   /** The preference among otherwise equal nodes; lowest first. */

@@ -1,10 +1,10 @@
 package coffer.node.cluster.topology;
 
-import coffer.node.index.FeatureCheck;
 import coffer.node.index.log.LogMembers;
 import coffer.node.index.log.LogPeer;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
+import coffer.node.peer.Traffic;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -39,8 +39,7 @@ record ReplicaChoice(PeerCalls calls) {
             self,
             voters(now),
             longerThan(SILENCE_MAX, silences),
-            longerThan(UNHEARD_AFTER, silences),
-            Set.of());
+            longerThan(UNHEARD_AFTER, silences));
     var wished = VoterPolicy.of(members, known);
     if (!voters(wished).equals(known.voters())) {
       known = afterAsking(members, known);
@@ -53,22 +52,19 @@ record ReplicaChoice(PeerCalls calls) {
 
   private Evidence afterAsking(List<Member> members, Evidence known) {
     Set<String> unheard = ConcurrentHashMap.newKeySet();
-    Set<String> earlier = ConcurrentHashMap.newKeySet();
+
     unheard.addAll(known.unheard());
     members.stream()
         .filter(one -> known.answers(one.raftPeer()) && !one.raftPeer().equals(known.leader()))
         .map(
             one ->
-                FeatureCheck.ask(one, calls, FeatureCheck.FIVE_VOTERS)
-                    .handle(
-                        (_, failure) ->
-                            failure != null
-                                && (FeatureCheck.isUnknown(failure) ? earlier : unheard)
-                                    .add(one.raftPeer()))
+                calls
+                    .call(one, Traffic.PING, new byte[0], UNHEARD_AFTER)
+                    .handle((_, failure) -> failure != null && unheard.add(one.raftPeer()))
                     .toCompletableFuture())
         .toList()
         .forEach(CompletableFuture::join);
-    return new Evidence(known.leader(), known.voters(), known.silent(), unheard, earlier);
+    return new Evidence(known.leader(), known.voters(), known.silent(), unheard);
   }
 
   private static Set<String> voters(LogMembers replicas) {

@@ -56,10 +56,7 @@ public final class VoterPolicy {
             .map(Member::raftPeer)
             .collect(Collectors.toSet());
     return choose(
-        candidates,
-        count,
-        isZoned(candidates),
-        new Evidence("", kept, Set.of(), Set.of(), Set.of()));
+        candidates, count, isZoned(candidates), new Evidence("", kept, Set.of(), Set.of()));
   }
 
   private static boolean isZoned(List<Member> members) {
@@ -80,22 +77,15 @@ public final class VoterPolicy {
             .toList();
     boolean zoned = isZoned(eligible);
     var few = choose(eligible, FEW, zoned, known);
-    var fit =
-        eligible.stream()
-            .filter(one -> known.votes(one) || !(known.isAway(one) || known.isEarlier(one)))
-            .toList();
+    var fit = eligible.stream().filter(one -> known.votes(one) || !known.isAway(one)).toList();
     var many = choose(fit, MANY, zoned, known);
     // Three that run survive one more loss, and three of five do not.
     return mayVote(many, known) && spare(many, known) >= spare(few, known) ? many : few;
   }
 
-  /**
-   * A leader of an earlier release would keep any three of five voters, even two that are down. And
-   * a group does not raise its majority while a voter is missing.
-   */
+  /** A group does not raise its majority while a voter is missing. */
   private static boolean mayVote(List<Member> many, Evidence known) {
     return many.size() == MANY
-        && many.stream().noneMatch(known::isEarlier)
         && (known.voters().size() >= MANY
             || many.stream().map(Member::raftPeer).allMatch(known::answers));
   }

@@ -57,11 +57,9 @@ final class Feeds {
     if (!(StageFailure.cause(failed) instanceof AdminException refused)) {
       return SILENT;
     }
-    return switch (refused.code()) {
-      case AdminException.UNREACHABLE -> SILENT;
-      case AdminException.NOT_SUPPORTED -> "it runs release 0.3.0 or earlier, or is still starting";
-      default -> String.valueOf(refused.getMessage());
-    };
+    return refused.code().equals(AdminException.UNREACHABLE)
+        ? SILENT
+        : String.valueOf(refused.getMessage());
   }
 
   /** Whether each node has begun to send, or has failed to. */

@@ -78,9 +78,9 @@ public final class IamImport {
       var keys = new KeyChanges(plan, target, changes, iam, report);
       return Stream.of(keys.before(), changes.calls(), keys.after()).flatMap(List::stream).toList();
     } catch (RemoteFailure failed) {
-      var hint = failed.code().equals("InvalidAction") ? " (it needs Coffer 0.3.0 or later)" : "";
+
       throw new StartException(
-          "the target cannot import users, and none was changed: " + failed.getMessage() + hint);
+          "the target cannot import users, and none was changed: " + failed.getMessage());
     }
   }
 }

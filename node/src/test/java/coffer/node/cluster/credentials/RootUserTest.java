@@ -17,8 +17,6 @@ import coffer.worker.Workers;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -26,12 +24,11 @@ import org.junit.jupiter.api.Test;
 /** Rotations among nodes that share a key ring. */
 final class RootUserTest {
   private static final Credentials OLD = new Credentials("AKIAOLD", "the old secret");
-  private static final CompletionStage<Void> ALL_FOLLOW = CompletableFuture.completedStage(null);
 
   private final MemoryKeyRing ring = new MemoryKeyRing();
   private final BlockingQueue<Credentials> saved = new LinkedBlockingQueue<>();
 
-  private RootUser node(CompletionStage<Void> others) {
+  private RootUser node() {
     return new RootUser(
         new RootCredentialsRow(ring, RootKey.copyOf(new byte[RootKey.BYTES])),
         OLD,
@@ -39,7 +36,6 @@ final class RootUserTest {
         root ->
             new ConfiguredIdentities(
                 List.of(new Account("000000000000", List.of(root), List.of()))),
-        () -> others,
         new Workers());
   }
 
@@ -49,11 +45,11 @@ final class RootUserTest {
 
   @Test
   void otherNodesFollowAtOnceAndSaveTheSameCredentials() throws InterruptedException {
-    try (var asked = node(ALL_FOLLOW);
-        var other = node(ALL_FOLLOW)) {
+    try (var asked = node();
+        var other = node()) {
       assertTrue(accepts(other, OLD.accessKeyId()));
       var done = assertInstanceOf(Rotation.Done.class, asked.rotate());
-      assertTrue(done.everywhere() && accepts(other, done.accessKeyId()));
+      assertTrue(accepts(other, done.accessKeyId()));
       assertFalse(accepts(asked, OLD.accessKeyId()) || accepts(other, OLD.accessKeyId()));
       assertFalse(
           other
@@ -68,21 +64,9 @@ final class RootUserTest {
   }
 
   @Test
-  void nodeOfAnEarlierReleaseHoldsItBackButOneThatIsDownDoesNot() {
-    try (var asked =
-        node(CompletableFuture.failedStage(new StoreException(Failure.NOT_SUPPORTED)))) {
-      assertInstanceOf(Rotation.Failed.class, asked.rotate());
-      assertTrue(accepts(asked, OLD.accessKeyId()));
-    }
-    try (var asked = node(CompletableFuture.failedStage(new StoreException(Failure.UNAVAILABLE)))) {
-      assertFalse(assertInstanceOf(Rotation.Done.class, asked.rotate()).everywhere());
-    }
-  }
-
-  @Test
   void withoutAQuorumNothingIsReportedOrSaved() {
     ring.failWrites(new StoreException(Failure.UNAVAILABLE));
-    try (var asked = node(ALL_FOLLOW)) {
+    try (var asked = node()) {
       assertInstanceOf(Rotation.Failed.class, asked.rotate());
       assertTrue(accepts(asked, OLD.accessKeyId()) && saved.isEmpty());
     }

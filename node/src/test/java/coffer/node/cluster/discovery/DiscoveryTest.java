@@ -79,7 +79,7 @@ final class DiscoveryTest {
   }
 
   @Test
-  void cloneIsRefusedAlsoBesideAnEarlierReleaseAndAMovedNodeIsFound() {
+  void cloneIsRefusedAlsoBesideAStartingNodeAndAMovedNodeIsFound() {
     var one = node("a");
     var original = node("b");
     var known = at(one, original);
@@ -94,6 +94,18 @@ final class DiscoveryTest {
     original.close();
     assertTrue(start(copy, known).discovery.isAccepted());
     assertEquals(at(one, copy), witness.book.members());
+  }
+
+  @Test
+  void refusalOfAStartingNodeDoesNotAcceptANode() {
+    var starting = node("a");
+    var other = node("b");
+    var known = at(starting, other);
+    var discovery = start(other, known).discovery;
+    assertFalse(discovery.isAccepted());
+    start(starting, known);
+    discovery.check(() -> {});
+    assertTrue(discovery.isAccepted());
   }
 
   @Test
@@ -135,6 +147,7 @@ final class DiscoveryTest {
     var original = node("b");
     var copy = node("b");
     var witness = start(one, at(one, original));
+    start(copy, at(copy));
     witness.book.list(at(one, copy));
     assertFalse(witness.givesWay());
     assertEquals(at(one, original), witness.book.members());

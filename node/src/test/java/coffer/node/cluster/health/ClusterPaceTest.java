@@ -24,11 +24,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The pace of four nodes, of which one runs an earlier release and one is down. */
+/** The pace of four nodes, of which one is starting and one is down. */
 final class ClusterPaceTest {
   private static final long MIB = 1 << 20;
   private static final List<Member> ALL =
-      Stream.of("a", "b", "down", "old")
+      Stream.of("a", "b", "down", "starting")
           .map(id -> new Member(id, "z", "h", 1, id, Member.State.ACTIVE, id))
           .toList();
 
@@ -47,8 +47,8 @@ final class ClusterPaceTest {
               new NodeName("c", "z", "a"), path.substring(ClusterPace.PATH.length()), body);
       return switch (to.nodeId()) {
         case "b" -> b.handle(call).thenApply(answer -> ((PeerHandler.Answer.Whole) answer).body());
-        case "old" ->
-            CompletableFuture.failedStage(new PeerException(PeerException.Kind.REFUSED, 404, ""));
+        case "starting" ->
+            CompletableFuture.failedStage(new PeerException(PeerException.Kind.REFUSED, 503, ""));
         default ->
             CompletableFuture.failedStage(new PeerException(PeerException.Kind.UNREACHED, 0, ""));
       };
@@ -78,8 +78,7 @@ final class ClusterPaceTest {
     assertEquals(new Rates(8 * MIB, 20 * MIB), here.limits().repair());
     assertEquals(PaceLimits.USUAL, there.limits());
     assertEquals(
-        List.of(
-            "z/a ok", "z/b ok", "z/down it does not answer", "z/old it runs an earlier release"),
+        List.of("z/a ok", "z/b ok", "z/down it does not answer", "z/starting it does not answer"),
         cap(MIB, true));
     assertEquals(new Rates(MIB, MIB), there.limits().repair());
     a.answer(new Question.Pace(null, null, null, null, null, true, true))
@@ -96,10 +95,10 @@ final class ClusterPaceTest {
   }
 
   @Test
-  void earlierReleaseIsToldFromSilence() {
+  void nodeThatWasReachedIsToldFromOneThatIsDown() {
     var reports = a.reports().toCompletableFuture().join();
     assertEquals(
-        Map.of("b", there.report().length, "old", 0),
+        Map.of("b", there.report().length, "starting", 0),
         reports.entrySet().stream()
             .collect(Collectors.toMap(Map.Entry::getKey, one -> one.getValue().length)));
   }

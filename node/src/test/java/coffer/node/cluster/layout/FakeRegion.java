@@ -33,7 +33,7 @@ final class FakeRegion implements Region {
   final LayoutAnswers answers;
   StoredLayouts rows = StoredLayouts.NONE;
   boolean leads = true;
-  boolean supported = true;
+  boolean knowsMembers = true;
   boolean outdated;
   private final LayoutKeeper keeper;
   private Duration elapsed = Duration.ZERO;
@@ -119,8 +119,8 @@ final class FakeRegion implements Region {
   }
 
   @Override
-  public boolean supportsLayouts() {
-    return supported;
+  public boolean knowsMembers() {
+    return knowsMembers;
   }
 
   @Override

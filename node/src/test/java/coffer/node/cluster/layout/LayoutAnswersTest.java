@@ -86,8 +86,8 @@ final class LayoutAnswersTest {
     assertRefused("keep changing", maintain(region, null, 5));
     region.add("c2", 3, 0).silent.add("c2");
     assertRefused("c/c2 does not answer", ask(region, true, "auto"));
-    region.supported = false;
-    assertRefused("upgrade", ask(region, true, "auto"));
+    region.knowsMembers = false;
+    assertRefused("does not know the members", ask(region, true, "auto"));
     assertSame(rows, region.rows);
   }
 

@@ -29,11 +29,11 @@ final class LayoutKeeperTest {
   }
 
   @Test
-  void onlyTheLeaderWritesAndOnlyAtTheLevel() {
+  void onlyTheLeaderWritesAndOnlyOnceItKnowsTheMembers() {
     var region = new FakeRegion(true, false).add("a1", 1, 0);
-    region.supported = false;
+    region.knowsMembers = false;
     assertEquals(StoredLayouts.NONE, region.settle().rows);
-    region.supported = true;
+    region.knowsMembers = true;
     region.leads = false;
     assertEquals(StoredLayouts.NONE, region.settle().rows);
     assertEquals(List.of("a1"), region.status().behind());

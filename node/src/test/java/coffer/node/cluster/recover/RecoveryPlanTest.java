@@ -252,13 +252,6 @@ final class RecoveryPlanTest {
   }
 
   @Test
-  void reportOfEarlierReleaseHasNoChosenGroups() {
-    var json = StatusPage.json(survivor("a1")).replace("\"chosen\"", "\"unknown\"");
-    assertEquals(
-        survivor("a1"), StatusPage.parse(json.getBytes(StandardCharsets.UTF_8), Survivor.class));
-  }
-
-  @Test
   void reportSurvivesTheWire() {
     var sent = with(survivor("a1", log(REGION, at(1, 5), at(2, 9)), log(ZONE_A, at(1, 5))), SEATS);
     var json = StatusPage.json(sent).getBytes(StandardCharsets.UTF_8);

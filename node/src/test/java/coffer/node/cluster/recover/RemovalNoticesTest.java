@@ -16,18 +16,15 @@ final class RemovalNoticesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "0, false, absent, 410",
-    "7, false, absent, 410",
-    "8, true, absent, 200",
-    "7, true, present, 200",
-    "7, true, no quorum, 200",
-    "starting, true, absent, 200",
-    "'', false, absent, 200",
-    "'', true, absent, 403",
-    "'', true, no quorum, 200",
+    "0, absent, 410",
+    "7, absent, 410",
+    "8, absent, 200",
+    "7, present, 200",
+    "7, no quorum, 200",
+    "starting, absent, 200",
+    "'', absent, 200",
   })
-  void onlyAQuorumRemovesANodeThatHasJoined(
-      String body, boolean actsAsMember, String row, int status) {
+  void onlyAQuorumRemovesANodeThatHasJoined(String body, String row, int status) {
     var absent =
         row.equals("no quorum")
             ? CompletableFuture.<Boolean>failedStage(new IllegalStateException(row))
@@ -38,7 +35,6 @@ final class RemovalNoticesTest {
             _ -> false,
             _ -> absent,
             () -> 7,
-            _ -> actsAsMember,
             List.of("new", "old"));
     var call = new Call(new NodeName("c", "z", "n"), "", body.getBytes(StandardCharsets.UTF_8));
     var answer = notices.handle(call).toCompletableFuture().join();

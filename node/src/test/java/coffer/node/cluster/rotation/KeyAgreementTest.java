@@ -9,7 +9,6 @@ import coffer.kms.rootkey.RootKey;
 import coffer.kms.rootkey.RootKeyRotation;
 import coffer.kms.rootkey.Rotation.Stage;
 import coffer.node.cluster.rotation.PeerKeys.Known;
-import coffer.node.cluster.rotation.PeerKeys.Older;
 import coffer.node.cluster.rotation.PeerKeys.Peer;
 import coffer.node.cluster.rotation.PeerKeys.Silent;
 import coffer.node.config.StartException;
@@ -36,7 +35,7 @@ final class KeyAgreementTest {
 
   @Test
   void newKeyIsSharedOnlyWhenNoNodeMayLackIt() {
-    for (var other : List.of(unrotated, new Silent("node 2"), new Older("node 2"))) {
+    for (var other : List.of(unrotated, new Silent("node 2"))) {
       assertFalse(peers(waiting, other).allHave(next.fingerprint()), other.toString());
     }
     assertTrue(peers(waiting, waiting).allHave(next.fingerprint()));
@@ -45,7 +44,7 @@ final class KeyAgreementTest {
 
   @Test
   void nodeThatMissedTheRotationIsRefusedOnceOthersWrapUnderTheNewKey() {
-    assertEquals(Optional.empty(), peers(waiting, new Older("node 2")).refusal(old));
+    assertEquals(Optional.empty(), peers(waiting, new Silent("node 2")).refusal(old));
     assertTrue(peers(rewrapping).refusal(old).orElseThrow().contains("--new-key"));
   }
 
@@ -54,18 +53,9 @@ final class KeyAgreementTest {
     var others = List.of(FakeCluster.member(1), FakeCluster.member(2), FakeCluster.member(3));
     var rounds = new PeerRounds();
     assertEquals(others, rounds.next(others));
-    rounds.record(others, peers(unrotated, new Silent("node 2"), new Older("node 3")));
+    rounds.record(others, peers(unrotated, new Silent("node 2"), waiting));
     assertEquals(List.of(others.get(1), others.get(0)), rounds.next(others));
     assertEquals(List.of(others.get(1), others.get(2)), rounds.next(others));
-  }
-
-  @Test
-  void rotationIsRefusedBesideAnEarlierRelease() {
-    var refused =
-        assertThrows(
-            StartException.class,
-            () -> KeyReplacement.requireFit(next, old, peers(unrotated, new Older("node 2"))));
-    assertTrue(String.valueOf(refused.getMessage()).startsWith("node 2 runs an earlier release"));
   }
 
   @Test

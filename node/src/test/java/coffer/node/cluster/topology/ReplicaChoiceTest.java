@@ -7,6 +7,7 @@ import coffer.node.index.log.LogPeer;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
+import coffer.node.peer.PeerServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Test;
 final class ReplicaChoiceTest implements PeerCalls {
   private final List<Member> members = new ArrayList<>(VoterPolicyTest.cluster(1, 5));
   private final Set<String> down = new HashSet<>();
-  private final Set<String> earlier = new HashSet<>();
+  private final Set<String> refusing = new HashSet<>();
   private final Map<String, Duration> silences = new HashMap<>();
   private int calls;
 
@@ -38,10 +39,9 @@ final class ReplicaChoiceTest implements PeerCalls {
   }
 
   @Test
-  void keepsThreeWhileAVoterWouldBeOfAnEarlierRelease() {
-    earlier.add("1-1");
+  void nodeThatRefusesTheQuestionDoesNotBecomeAVoter() {
+    refusing.add("1-5");
     assertEquals("123", after("123"));
-    assertEquals("234", after("234"));
   }
 
   @Test
@@ -101,9 +101,9 @@ final class ReplicaChoiceTest implements PeerCalls {
     if (down.contains(to.nodeId())) {
       return NONE.call(to, path, body, timeout);
     }
-    return earlier.contains(to.nodeId())
+    return refusing.contains(to.nodeId())
         ? CompletableFuture.failedFuture(
-            new PeerException(PeerException.Kind.REFUSED, 404, "no such feature"))
+            new PeerException(PeerException.Kind.REFUSED, 403, PeerServer.FENCED))
         : CompletableFuture.completedFuture(body);
   }
 

@@ -32,8 +32,7 @@ final class VoterPolicyTest {
   }
 
   private static LogMembers chosen(List<Member> members, List<String> present, Set<String> silent) {
-    return VoterPolicy.of(
-        members, new Evidence("", Set.copyOf(present), silent, Set.of(), Set.of()));
+    return VoterPolicy.of(members, new Evidence("", Set.copyOf(present), silent, Set.of()));
   }
 
   /** Zones of these sizes. */
