@@ -57,7 +57,7 @@ final class CommandExamplesTest {
         "```sh\nsudo -u coffer coffer backup check --to /backup\n```",
         "```sh\ncd /srv && coffer restore --from\n```",
         "```sh\nkubectl exec coffer-0 -- coffer audit show\n```",
-        "Run `coffer doctor --port 9000`, which ignores that option.",
+        "Run `coffer doctor --port 9000`.",
         "Run `coffer check --dee`.",
         "Run `coffer repair`."
       })
@@ -90,7 +90,6 @@ final class CommandExamplesTest {
         .filter(words -> !OTHER_TEXTS.contains(words.getFirst()));
   }
 
-  /** The parser accepts some options that have no effect. The help does not have them. */
   private static Optional<String> unknownName(List<String> words) {
     var line = "coffer " + String.join(" ", words);
     if (words.getFirst().matches("--help|--version")) {

@@ -30,9 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** The command {@code coffer backup}. */
@@ -63,12 +61,6 @@ final class BackupCommand implements Runnable {
   private String limit = "100MiB";
 
   @Mixin private FolderOptions folder = new FolderOptions();
-
-  @Option(
-      names = {"--backup", "--root-key", "--keep", "--older-than"},
-      hidden = true,
-      description = FolderOptions.NO_EFFECT)
-  private List<String> unused = new ArrayList<>();
 
   /** The options that all verbs have: where the backups are, and the form of the output. */
   static final class Place {
@@ -188,15 +180,9 @@ final class BackupCommand implements Runnable {
     }
   }
 
-  @Command(name = "list", description = "Shows the backups.", modelTransformer = NoFolder.class)
+  @Command(name = "list", description = "Shows the backups.")
   static final class ListBackups implements Runnable {
     @Mixin private Place place = new Place();
-
-    @Option(
-        names = {"--limit", "--backup", "--root-key", "--keep", "--older-than"},
-        hidden = true,
-        description = FolderOptions.NO_EFFECT)
-    private List<String> unused = new ArrayList<>();
 
     @Override
     public void run() {
@@ -248,12 +234,6 @@ final class BackupCommand implements Runnable {
     private @Nullable String rootKey;
 
     @Mixin private FolderOptions folder = new FolderOptions();
-
-    @Option(
-        names = {"--limit", "--keep", "--older-than"},
-        hidden = true,
-        description = FolderOptions.NO_EFFECT)
-    private List<String> unused = new ArrayList<>();
 
     @Override
     public void run() {
@@ -325,7 +305,7 @@ final class BackupCommand implements Runnable {
     }
   }
 
-  @Command(name = "prune", description = "Deletes old backups.", modelTransformer = NoFolder.class)
+  @Command(name = "prune", description = "Deletes old backups.")
   static final class PruneBackups implements Runnable {
     @Mixin private Place place = new Place();
 
@@ -337,12 +317,6 @@ final class BackupCommand implements Runnable {
         paramLabel = "AGE",
         description = "deletes backups older than AGE, for example 30d")
     private @Nullable String olderThan;
-
-    @Option(
-        names = {"--limit", "--backup", "--root-key"},
-        hidden = true,
-        description = FolderOptions.NO_EFFECT)
-    private List<String> unused = new ArrayList<>();
 
     @Override
     public void run() {
@@ -374,18 +348,6 @@ final class BackupCommand implements Runnable {
           gone,
           "coffer: %s left, %s freed"
               .formatted(Count.of(gone.left(), "backup"), size(gone.bytes())));
-    }
-  }
-
-  /** Accepts the options of a data folder for a verb that needs none, as earlier releases did. */
-  static final class NoFolder implements IModelTransformer {
-    @Override
-    public CommandSpec transform(CommandSpec verb) {
-      for (var option : CommandSpec.forAnnotatedObject(new FolderOptions()).options()) {
-        verb.addOption(
-            option.toBuilder().hidden(true).description(FolderOptions.NO_EFFECT).build());
-      }
-      return verb;
     }
   }
 

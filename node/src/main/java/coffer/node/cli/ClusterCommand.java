@@ -2,7 +2,6 @@ package coffer.node.cli;
 
 import coffer.kms.stage.Reason;
 import coffer.leniency.Strictness;
-import coffer.node.cli.option.FolderOptions;
 import coffer.node.cli.option.LocalOnly;
 import coffer.node.cluster.local.LocalCluster;
 import coffer.node.cluster.local.LocalLayout;
@@ -21,7 +20,6 @@ import coffer.node.start.ClusterFolder;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
@@ -57,19 +55,10 @@ final class ClusterCommand {
     }
   }
 
-  /** A verb for a cluster that exists. Scripts pass it the options of {@code up}. */
-  abstract static class OfExisting implements Runnable {
-    @Mixin Folder folder = new Folder();
-
-    @Option(
-        names = {"--zones", "--nodes", "--drives", "--port"},
-        hidden = true,
-        description = FolderOptions.NO_EFFECT)
-    private List<String> unused = new ArrayList<>();
-  }
-
   @Command(name = "status", description = "Shows the status of the cluster.")
-  static final class Status extends OfExisting {
+  static final class Status implements Runnable {
+    @Mixin private Folder folder = new Folder();
+
     @Option(names = "--json", description = "prints JSON")
     private boolean json;
 
@@ -81,7 +70,9 @@ final class ClusterCommand {
   }
 
   @Command(name = "down", description = "Stops all nodes, and keeps their data.")
-  static final class Down extends OfExisting {
+  static final class Down implements Runnable {
+    @Mixin private Folder folder = new Folder();
+
     @Override
     public void run() {
       for (var log : LocalCluster.in(folder.path()).down()) {

@@ -77,12 +77,8 @@ public final class CofferCommand {
       return () -> System.out.print(Usage.of(call.command(), false));
     }
     DataOption.requireOnce(call.arguments());
-    var warnings = CommandTree.parse(call);
-    Runnable command = call.command().getCommand();
-    return () -> {
-      warnings.forEach(warning -> System.err.println("coffer: warning: " + warning));
-      command.run();
-    };
+    CommandTree.parse(call);
+    return call.command().getCommand();
   }
 
   /** Finds the command and verb of a command line that is not empty. */

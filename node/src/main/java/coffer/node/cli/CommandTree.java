@@ -1,7 +1,6 @@
 package coffer.node.cli;
 
 import coffer.kms.stage.Reason;
-import coffer.node.cli.option.FolderOptions;
 import coffer.node.cli.option.LocalOnly;
 import coffer.node.config.NearestName;
 import coffer.node.config.StartException;
@@ -38,8 +37,7 @@ final class CommandTree {
   CommandTree(Object coffer, List<Object> commands) {
     CommandLine.tracer().setLevel(TraceLevel.OFF);
     root = new CommandLine(coffer);
-    // Only a command line that is made here applies the transformers of its verbs.
-    commands.forEach(command -> root.addSubcommand(new CommandLine(command)));
+    commands.forEach(root::addSubcommand);
     root.setOverwrittenOptionsAllowed(true)
         .setExpandAtFiles(false)
         .setAllowSubcommandsAsOptionParameters(true)
@@ -84,10 +82,9 @@ final class CommandTree {
   /**
    * Gives the arguments to the command.
    *
-   * @return a warning for each option that has no effect
    * @throws StartException for a missing verb or invalid arguments
    */
-  static List<String> parse(Call call) {
+  static void parse(Call call) {
     var command = call.command();
     if (!(command.getCommand() instanceof Runnable)) {
       throw new StartException(needsVerb(command));
@@ -98,13 +95,6 @@ final class CommandTree {
             Stream.of(spec.qualifiedName().split(" ")).skip(1), call.arguments().stream());
     try {
       spec.root().commandLine().parseArgs(words.toArray(String[]::new));
-      return command.getParseResult().matchedOptions().stream()
-          .filter(option -> List.of(option.description()).contains(FolderOptions.NO_EFFECT))
-          .flatMap(option -> Stream.of(option.names()))
-          .distinct()
-          .filter(name -> call.arguments().stream().map(CommandTree::name).anyMatch(name::equals))
-          .map(name -> name + " has no effect on " + spec.qualifiedName())
-          .toList();
     } catch (ParameterException wrong) {
       throw new StartException(message(wrong));
     }

@@ -44,6 +44,10 @@ final class CofferCommandTest {
         "decommission --data x    | --node needs the id of a node: coffer status shows them",
         "account                  | coffer account needs list, create, show, suspend, resume,"
             + " delete, new-key, quota or limit",
+        "token --data a --port=1  | unknown option --port: try --help",
+        "cluster down --zones 2   | coffer cluster down does not take --zones",
+        "backup --to a --keep 3   | coffer backup does not take --keep",
+        "backup list --data b     | coffer backup list does not take --data",
         "account list --bytes 1   | coffer account list does not take --bytes",
         "account --bytes 1 show a | coffer account show does not take --bytes",
         "account show             | coffer account show needs ACCOUNT",
@@ -63,38 +67,19 @@ final class CofferCommandTest {
     assertEquals(message, refused.getMessage());
   }
 
-  /** Scripts pass the same options to all commands, and tokens may begin with a hyphen. */
+  /** Options may be repeated or stand before the verb, and tokens may begin with a hyphen. */
   @ParameterizedTest
   @ValueSource(
       strings = {
         "serve --data=a --port 1 --port 2 --tls --tls --domain a --domain b --token -tls",
         "init --cluster-host ::1 --cluster-port=1",
-        "token --data a --zone zone1-az1 --port 1 --host a --tls --domain a --config b",
-        "clock confirm --data a --zone zone1-az1",
-        "decommission --node a --data b --cluster-host c --join d:1 --cluster-id e --token f",
-        "cluster down --data a --zones 2 --nodes 2 --port 1",
         "cluster --data a down",
         "backup --to list --keep 1 prune",
-        "backup list --to a --data b --port 1 --tls --limit 1",
         "account --json create list",
         "status --json --url http://127.0.0.1:1"
       })
   void optionsAreAccepted(String line) {
     assertDoesNotThrow(() -> parse(line));
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      value = {
-        "token --data a --port=1          | --port has no effect on coffer token",
-        "status --tls                     | --tls has no effect on coffer status",
-        "cluster down --zones 2 --zones 3 | --zones has no effect on coffer cluster down",
-        "backup --to a --keep 3           | --keep has no effect on coffer backup",
-        "backup list --to a --data b      | --data has no effect on coffer backup list"
-      })
-  void optionOfAnEarlierReleaseThatHasNoEffectGetsAWarning(String line, String warning) {
-    assertEquals(List.of(warning), CommandTree.parse(CofferCommand.find(List.of(line.split(" ")))));
   }
 
   @Test

@@ -24,12 +24,6 @@ public final class FolderOptions {
   public static final String DRIVE =
       "a drive of that node, by which it is found if its data folder is lost; may be repeated";
 
-  /**
-   * The description of a hidden option that an earlier release accepted without using it. Scripts
-   * may pass it, so it gets a warning instead of a refusal.
-   */
-  public static final String NO_EFFECT = "has no effect";
-
   @Option(
       names = "--data",
       paramLabel = "DIR",
@@ -45,30 +39,6 @@ public final class FolderOptions {
   /** Seldom needed, since the links in a data folder lead to its host folder. */
   @Option(names = "--host-folder", hidden = true, description = "host folder of that node")
   private @Nullable String hostFolder;
-
-  /** Options of {@code coffer serve}, which scripts pass to all commands. */
-  @Option(
-      names = {
-        "--port",
-        "--host",
-        "--zone",
-        "--domain",
-        "--tls-certificate-file",
-        "--tls-key-file",
-        "--trusted-proxy",
-        "--cluster-host",
-        "--cluster-port",
-        "--join",
-        "--cluster-id",
-        "--cluster-id-file",
-        "--token"
-      },
-      hidden = true,
-      description = NO_EFFECT)
-  private List<String> unused = new ArrayList<>();
-
-  @Option(names = "--tls", hidden = true, description = NO_EFFECT)
-  private boolean unusedFlag;
 
   /** Returns the settings with the folder that the node runs from, which may be a mirror. */
   public NodeConfiguration settings() {
