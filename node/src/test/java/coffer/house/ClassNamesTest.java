@@ -17,13 +17,6 @@ final class ClassNamesTest {
   private static final Pattern NAME =
       Pattern.compile("\"(coffer[./](?:node|kms|http|store)[./][\\w./]*[A-Z]\\w+)\"");
 
-  /** Names in release 0.2.0, on whose nodes the lab's faults work too. */
-  private static final Set<String> RELEASED =
-      Set.of(
-          "coffer.node.blob.disk.FreeSpace",
-          "coffer.node.journal.JournalFile",
-          "coffer.node.log.file.SegmentWriter");
-
   @Test
   void namedClassesExist() throws IOException {
     var missing = new TreeSet<String>();
@@ -39,6 +32,6 @@ final class ClassNamesTest {
             .forEach(missing::add);
       }
     }
-    assertEquals(RELEASED, missing);
+    assertEquals(Set.of(), missing);
   }
 }

@@ -82,7 +82,7 @@ public final class Main implements Callable<Integer> {
 
   @Command(description = "Lists the faults that can be injected on this machine, and how.")
   int probe() throws IOException {
-    Probe.lines(LocalTestBed.checkout(), new Topology(3, 3)).forEach(System.out::println);
+    Probe.lines(new Topology(3, 3)).forEach(System.out::println);
     return HOLDS;
   }
 

@@ -77,7 +77,7 @@ final class SoakCommand implements Callable<Integer> {
             .stream()
             .filter(kind -> !events || kind.keepsAllWrites())
             .toList();
-    var possible = new HashMap<>(Probe.possible(LocalTestBed.checkout(), SoakPlan.TOPOLOGIES));
+    var possible = new HashMap<>(Probe.possible(SoakPlan.TOPOLOGIES));
     possible.replaceAll((topology, all) -> all.stream().filter(kinds::contains).toList());
     possible.keySet().removeIf(topology -> withDrives && topology.drives() == 1);
     possible

@@ -38,10 +38,6 @@ public final class NodeAgent {
           "coffer/node/storage/journal/JournalFile",
           "coffer/node/index/log/file/SegmentWriter",
           "coffer/node/storage/disk/FreeSpace",
-          // The same in release 0.2.0, from which clusters are upgraded under faults.
-          "coffer/node/journal/JournalFile",
-          "coffer/node/log/file/SegmentWriter",
-          "coffer/node/blob/disk/FreeSpace",
           "org/apache/ratis/server/raftlog/segmented/BufferedWriteChannel");
 
   /** The methods through which S3 and clients call the key service; they return stages. */

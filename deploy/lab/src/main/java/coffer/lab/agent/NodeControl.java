@@ -81,13 +81,9 @@ public final class NodeControl {
     Function<Instant, Duration> lead = real -> advances.at(real);
     UnaryOperator<Instant> ofIndex = now -> retentionEnded ? now.plus(BEYOND_ALL_RETENTION) : now;
     Consumer<Map<String, UnaryOperator<String>>> started = offered -> steps = offered;
-    try {
-      Class.forName("coffer.node.start.LabAccess")
-          .getMethod("grant", Function.class, UnaryOperator.class, Consumer.class)
-          .invoke(null, lead, ofIndex, started);
-    } catch (ClassNotFoundException older) {
-      // The node serves, but offers no steps.
-    }
+    Class.forName("coffer.node.start.LabAccess")
+        .getMethod("grant", Function.class, UnaryOperator.class, Consumer.class)
+        .invoke(null, lead, ofIndex, started);
   }
 
   private void serve(ServerSocket server) {
@@ -115,9 +111,7 @@ public final class NodeControl {
         case END_RETENTION -> retentionEnded = true;
         default -> {
           var step = steps.get(name);
-          return step == null
-              ? "it has not started yet, or is of a release without reset and clock"
-              : DONE + step.apply(argument);
+          return step == null ? "it has not started yet" : DONE + step.apply(argument);
         }
       }
       return DONE;

@@ -8,7 +8,7 @@ import java.nio.file.Path;
  * class is its main class in place of its own.
  */
 public final class NodeStart {
-  /** The system property that names the file. Older versions of Coffer read it themselves. */
+  /** The system property that names the file. */
   public static final String CLOCK = "coffer.clock.offset-file";
 
   private NodeStart() {}
@@ -21,13 +21,10 @@ public final class NodeStart {
     if (control != null) {
       NodeControl.start(Path.of(control));
     }
-    try {
-      Class.forName("coffer.node.config.OffsetClock")
-          .getMethod("follow", Path.class)
-          .invoke(null, Path.of(System.getProperty(CLOCK)));
-    } catch (NoSuchMethodException older) {
-      // It has read the property.
-    }
+    Class.forName("coffer.node.config.OffsetClock")
+        .getMethod("follow", Path.class)
+        .invoke(null, Path.of(System.getProperty(CLOCK)));
+
     Class.forName("coffer.node.Main")
         .getMethod("main", String[].class)
         .invoke(null, (Object) arguments);

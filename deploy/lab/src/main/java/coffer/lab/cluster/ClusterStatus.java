@@ -26,12 +26,7 @@ public record ClusterStatus(
    * @param leader id of the leader; empty if there is none
    * @param voters ids of nodes
    */
-  public record Group(String name, Optional<String> leader, List<String> voters) {
-    /** Creates a group whose voters are unknown. */
-    public Group(String name, Optional<String> leader) {
-      this(name, leader, List.of());
-    }
-  }
+  public record Group(String name, Optional<String> leader, List<String> voters) {}
 
   /**
    * @throws IOException if the node does not answer with a status
@@ -60,8 +55,7 @@ public record ClusterStatus(
               text(node, "zone"),
               text(node, "url"),
               member(node, "alive").asBoolean(),
-              // Absent from earlier versions.
-              node.path("scrubbedAt").asLong()));
+              member(node, "scrubbedAt").asLong()));
     }
     var groups = new ArrayList<Group>();
     for (var group : member(root, "groups")) {

@@ -242,7 +242,7 @@ final class NamespaceNetwork implements NodeNetwork {
 
   @Override
   public List<String> jvmOptions(NodeId node) {
-    // Unlike an option, a property does not stop the earlier releases that the lab runs too.
+
     return List.of("-Dcoffer.private-network=true");
   }
 

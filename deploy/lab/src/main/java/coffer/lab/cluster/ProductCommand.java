@@ -1,18 +1,15 @@
 package coffer.lab.cluster;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
-import java.util.zip.ZipFile;
 
 /**
  * The {@code coffer} command of a built checkout or an installed package, run as a separate Java
@@ -193,48 +190,5 @@ public record ProductCommand(Path java, String classPath, String main, List<Stri
     words.addAll(List.of("-cp", classPath, main));
     words.addAll(arguments);
     return words;
-  }
-
-  /**
-   * Whether a class of Coffer contains the text as a constant; tells whether a build supports a
-   * setting.
-   */
-  public boolean mentions(String text) {
-    var wanted = text.getBytes(StandardCharsets.UTF_8);
-    for (var entry : classPath.split(":")) {
-      var name = Path.of(entry).getFileName().toString();
-      if (name.startsWith("node-") || name.startsWith("kms-actor") || name.startsWith("http-api")) {
-        try {
-          if (classWith(Path.of(entry), wanted).isPresent()) {
-            return true;
-          }
-        } catch (IOException unreadable) {
-          return false;
-        }
-      }
-    }
-    return false;
-  }
-
-  private static Optional<String> classWith(Path jar, byte[] wanted) throws IOException {
-    try (var zip = new ZipFile(jar.toFile())) {
-      for (var entry : zip.stream().filter(one -> one.getName().endsWith(".class")).toList()) {
-        try (var in = zip.getInputStream(entry)) {
-          if (contains(in.readAllBytes(), wanted)) {
-            return Optional.of(entry.getName());
-          }
-        }
-      }
-    }
-    return Optional.empty();
-  }
-
-  private static boolean contains(byte[] bytes, byte[] wanted) {
-    for (int start = 0; start + wanted.length <= bytes.length; start++) {
-      if (Arrays.equals(bytes, start, start + wanted.length, wanted, 0, wanted.length)) {
-        return true;
-      }
-    }
-    return false;
   }
 }

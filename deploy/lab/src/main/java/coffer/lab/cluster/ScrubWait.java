@@ -43,7 +43,7 @@ record ScrubWait(Passes passes, Pace pace) {
     return ended;
   }
 
-  /** Nodes of an earlier release refuse, and scrub in their own time. */
+  /** A node that is down or starting does not take the pace, and scrubs in its own time. */
   private void ask(String option) {
     try {
       pace.set(option);

@@ -38,7 +38,7 @@ final class ScrubWaitTest {
   void nodesThatRefuseAreStillWaitedFor() throws InterruptedException {
     ScrubWait.Pace refusing =
         option -> {
-          throw new IOException("an earlier release");
+          throw new IOException("a node is starting");
         };
     assertTrue(new ScrubWait(time -> time.toMinutes() >= 4, refusing).await(LIMIT));
   }

@@ -1,32 +1,24 @@
 package coffer.rig.fault;
 
 import coffer.lab.cluster.LocalCluster;
-import coffer.lab.cluster.ProductCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The features of this machine and build that faults need. Each component is empty if the feature
- * is available, otherwise the reason why not.
+ * The features of this machine that faults need. Each component is empty if the feature is
+ * available, otherwise the reason why not.
  *
  * @param namespaces network namespaces and iptables; without them, relays break the network
  * @param tunnels TUN devices
  * @param disks mountable disk images
- * @param clock node clocks that can be shifted
  */
-record Capabilities(String namespaces, String tunnels, String disks, String clock) {
-  /** The node's class whose time a fault can shift. */
-  private static final String CLOCK = "coffer.node.config.OffsetClock";
-
-  /** Probes this machine and a build. */
-  static Capabilities probe(Path folder, ProductCommand product) throws IOException {
+record Capabilities(String namespaces, String tunnels, String disks) {
+  /** Probes this machine. */
+  static Capabilities probe(Path folder) throws IOException {
     return new Capabilities(
-        LocalCluster.networkObstacle(),
-        tunnel(),
-        LocalCluster.diskObstacle(folder),
-        clock(product));
+        LocalCluster.networkObstacle(), tunnel(), LocalCluster.diskObstacle(folder));
   }
 
   /** Returns the capabilities of a running cluster. */
@@ -34,16 +26,11 @@ record Capabilities(String namespaces, String tunnels, String disks, String cloc
     return new Capabilities(
         cluster.network().obstacleToNamespaces(),
         tunnel(),
-        cluster.disksAreBounded() ? "" : "needs a disk image for each node",
-        clock(cluster.product()));
+        cluster.disksAreBounded() ? "" : "needs a disk image for each node");
   }
 
   private static String tunnel() {
     return Files.isWritable(Path.of("/dev/net/tun")) ? "" : "/dev/net/tun is missing";
-  }
-
-  private static String clock(ProductCommand product) {
-    return product.mentions(CLOCK.replace('.', '/')) ? "" : "this build has no " + CLOCK;
   }
 
   /** Returns the reason why faults of the kind cannot be injected; empty if they can. */
@@ -70,7 +57,7 @@ record Capabilities(String namespaces, String tunnels, String disks, String cloc
           case DRIVE_GONE, DRIVE_LOST, DRIVE_DAMAGED, DRIVES_SWAPPED, RECODE, NODE_OUT -> "";
           case CAN_FAIL, SNAPSHOT, CLONE, DATA_FOLDER_LOST, NEW_ADDRESSES, MOVE_INDEX -> "";
           case OVERLOAD, OVERLOAD_KILL, CPU_STARVED, CPU_STARVED_KILL -> "";
-          case CLOCK_JUMP -> clock;
+
           case KILL,
               KILL_LEADER,
               KILL_ZONE,
@@ -81,6 +68,7 @@ record Capabilities(String namespaces, String tunnels, String disks, String cloc
               WIPE,
               CUT_CLIENTS,
               DAMAGE,
+              CLOCK_JUMP,
               KMS_DISABLE,
               KILL_ALL,
               PART_MISSING,
@@ -137,7 +125,7 @@ record Capabilities(String namespaces, String tunnels, String disks, String cloc
       case CPU_STARVED -> "SIGSTOP and SIGCONT five times a second";
       case OVERLOAD_KILL, CPU_STARVED_KILL -> "the same, with SIGKILL and a restart";
       case MOVE_INDEX -> "coffer index set";
-      case CLOCK_JUMP -> CLOCK;
+      case CLOCK_JUMP -> "coffer.node.config.OffsetClock";
       case KMS_DISABLE -> "DisableKey and EnableKey";
     };
   }

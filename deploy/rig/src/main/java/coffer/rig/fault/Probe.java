@@ -1,10 +1,8 @@
 package coffer.rig.fault;
 
-import coffer.lab.cluster.ProductCommand;
 import coffer.lab.cluster.Topology;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -19,14 +17,10 @@ import java.util.Optional;
 public final class Probe {
   private Probe() {}
 
-  /**
-   * Returns for each topology the kinds that can be injected into it on this machine.
-   *
-   * @param checkout with a build in {@code node/target}
-   */
-  public static Map<Topology, List<FaultKind>> possible(Path checkout, List<Topology> topologies)
+  /** Returns for each topology the kinds that can be injected into it on this machine. */
+  public static Map<Topology, List<FaultKind>> possible(List<Topology> topologies)
       throws IOException {
-    var means = capabilities(checkout);
+    var means = capabilities();
     var possible = new LinkedHashMap<Topology, List<FaultKind>>();
     for (var topology : topologies) {
       possible.put(
@@ -38,13 +32,9 @@ public final class Probe {
     return possible;
   }
 
-  /**
-   * Returns one line per kind.
-   *
-   * @param checkout with a build in {@code node/target}
-   */
-  public static List<String> lines(Path checkout, Topology topology) throws IOException {
-    var means = capabilities(checkout);
+  /** Returns one line per kind. */
+  public static List<String> lines(Topology topology) throws IOException {
+    var means = capabilities();
     var lines = new ArrayList<String>();
     for (var kind : FaultKind.values()) {
       var fitting =
@@ -61,10 +51,10 @@ public final class Probe {
     return new SafetyRule(topology).obstacle(kind).or(() -> means.obstacle(kind));
   }
 
-  private static Capabilities capabilities(Path checkout) throws IOException {
+  private static Capabilities capabilities() throws IOException {
     var folder = Files.createTempDirectory("coffer-rig-probe");
     try {
-      return Capabilities.probe(folder, ProductCommand.of(checkout));
+      return Capabilities.probe(folder);
     } finally {
       Files.deleteIfExists(folder);
     }

@@ -46,7 +46,7 @@ record HealthReport(
   }
 
   /**
-   * Reads a status. One without {@code blobs} has a single number, which counts as degraded blobs.
+   * Reads a status.
    *
    * @throws IOException if it is not JSON
    */
@@ -54,7 +54,7 @@ record HealthReport(
       throws IOException {
     var root = JSON.readTree(status);
     var blobs = root.path("blobs");
-    var single = blobs.isMissingNode();
+
     return new HealthReport(
         node,
         asked,
@@ -67,9 +67,9 @@ record HealthReport(
             .map(condition -> condition.path("name").asText())
             .toList(),
         root.path("nodes").valueStream().filter(each -> !each.path("alive").asBoolean()).count(),
-        count(single ? root.path("underReplicated") : blobs.path("degraded")),
-        single ? OptionalLong.of(0) : count(blobs.path("unavailable")),
-        single ? OptionalLong.of(0) : count(blobs.path("lost")));
+        count(blobs.path("degraded")),
+        count(blobs.path("unavailable")),
+        count(blobs.path("lost")));
   }
 
   private static OptionalLong count(JsonNode number) {

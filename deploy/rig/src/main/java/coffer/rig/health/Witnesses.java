@@ -66,8 +66,8 @@ public final class Witnesses {
         }
       }
     }
-    // The first release kept such blobs in tables.
-    if (witnesses.isEmpty() && cluster.versions().allCurrent(cluster.nodesByZone())) {
+
+    if (witnesses.isEmpty()) {
       throw new IOException("the objects that were written have no files in " + BLOBS);
     }
     var created = new Witnesses(cluster, witnesses);

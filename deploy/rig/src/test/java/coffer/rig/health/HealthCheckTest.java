@@ -169,8 +169,8 @@ final class HealthCheckTest {
 
   @Test
   void statusThatIgnoresCopiesOfDeadNodesFails() throws IOException {
-    var old = new Said(true, "{\"healthy\": false, \"underReplicated\": 0, \"nodes\": []}");
-    assertTrue(falsehoods(check(ONE_DOWN, old)).contains(Falsehood.TOO_FEW_DEGRADED.text()));
+    var said = unhealthy("0", "0", "0");
+    assertTrue(falsehoods(check(ONE_DOWN, said)).contains(Falsehood.TOO_FEW_DEGRADED.text()));
   }
 
   @Test
