@@ -5,11 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
 import coffer.node.start.Node;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Map;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.s3.S3Client;
 
-/** Written for release 0.5.0. */
+/** Does what the manual of release 0.5.0 shows. */
 final class ProgramFor050 {
   private ProgramFor050() {}
 
@@ -20,8 +24,16 @@ final class ProgramFor050 {
     var started = Node.start(configuration, Clock.systemUTC(), () -> {});
     try (var _ = started.node()) {
       var root = started.rootCredentials().orElseThrow().credentials();
-      var client = new BucketOwner(started.port(), root.accessKeyId(), root.secret());
-      assertEquals("BucketOwnerEnforced", client.ownershipOfNewBucket());
+      try (var s3 =
+          S3Client.builder()
+              .endpointOverride(URI.create("http://127.0.0.1:" + started.port()))
+              .region(Region.US_EAST_1)
+              .credentialsProvider(
+                  () -> AwsBasicCredentials.create(root.accessKeyId(), root.secret()))
+              .build()) {
+        s3.createBucket(create -> create.bucket("photos"));
+        assertEquals("photos", s3.listBuckets().buckets().getFirst().name());
+      }
     }
   }
 }

@@ -9,7 +9,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The programs of all releases run in one JVM with the documented flags, which then ends. */
+/** The program of the last release runs in a JVM with the documented flags, which then ends. */
 final class ReleasedProgramsIT {
   public static void main(String[] folder) throws Exception {
 
@@ -17,7 +17,7 @@ final class ReleasedProgramsIT {
   }
 
   @Test
-  void programsStartANodeAndEnd(@TempDir Path folder) throws Exception {
+  void programStartsANodeAndEnds(@TempDir Path folder) throws Exception {
     var output = folder.resolve("output");
     var builder =
         new ProcessBuilder(

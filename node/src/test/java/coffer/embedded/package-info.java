@@ -1,6 +1,6 @@
 /**
- * Programs that start a node in their own process, one for each release. Each compiles against its
- * release, so change the product and not the program when one breaks.
+ * A program that starts a node in its own process. It compiles against the last release too, so
+ * change the product and not the program when it breaks.
  */
 @NullMarked
 package coffer.embedded;

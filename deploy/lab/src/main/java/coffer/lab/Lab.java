@@ -1,7 +1,6 @@
 package coffer.lab;
 
 import coffer.lab.cluster.Topology;
-import coffer.lab.fault.FaultSyntax;
 import coffer.lab.fault.InjectedFault;
 import coffer.lab.fault.Injection;
 import java.io.IOException;
@@ -40,9 +39,7 @@ public interface Lab {
   Credentials credentials();
 
   /** Returns the region for which clients sign their requests. */
-  default String region() {
-    return "us-east-1";
-  }
+  String region();
 
   /**
    * Injects a fault at once. It ends after its duration, or else when the lab is healed.
@@ -57,9 +54,7 @@ public interface Lab {
    * @throws IllegalArgumentException with a suggestion, if a name or a value is wrong
    * @throws IOException if the fault could not be injected; nothing of it remains
    */
-  default InjectedFault inject(String fault) throws IOException {
-    return inject(new FaultSyntax(topology()).parse(fault));
-  }
+  InjectedFault inject(String fault) throws IOException;
 
   /** Returns the faults that are under way, in the order in which they began. */
   List<InjectedFault> faults();
@@ -70,9 +65,7 @@ public interface Lab {
    * @param number as in {@link InjectedFault#number}
    * @throws IllegalArgumentException if no fault ever had this number
    */
-  default void end(int number) throws IOException {
-    throw new UnsupportedOperationException("this lab ends only all faults together");
-  }
+  void end(int number) throws IOException;
 
   /**
    * Ends all faults, and waits until the cluster serves again.
@@ -88,9 +81,7 @@ public interface Lab {
    * Ends all faults, and returns the store and its clock to their state after the lab's start. The
    * endpoints and the root credentials stay. Clients that have cached a session must be made again.
    */
-  default void reset() throws IOException {
-    throw new UnsupportedOperationException("this lab cannot be reset");
-  }
+  void reset() throws IOException;
 
   /**
    * Moves the store's clock forward, so that whatever becomes due in that time happens at once.
@@ -98,12 +89,8 @@ public interface Lab {
    *
    * @throws IllegalArgumentException if the time is negative or too long
    */
-  default void advance(Duration time) throws IOException {
-    throw new UnsupportedOperationException("this lab cannot advance its clock");
-  }
+  void advance(Duration time) throws IOException;
 
   /** Returns the time on the store's clock. */
-  default Instant now() {
-    return Instant.now();
-  }
+  Instant now();
 }

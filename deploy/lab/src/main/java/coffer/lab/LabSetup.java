@@ -44,11 +44,6 @@ public record LabSetup(
     }
   }
 
-  /** Returns a setup with the usual names and without a configuration. */
-  public static LabSetup usual(boolean strict) {
-    return new LabSetup(strict, Optional.empty(), List.of(), Optional.empty());
-  }
-
   /**
    * Returns the ID of each zone. The setting {@code zone} of the configuration names the first.
    *

@@ -124,27 +124,9 @@ public final class LocalLab implements Lab, AutoCloseable {
   /**
    * Starts a lab and waits until it serves.
    *
-   * @throws IOException if it does not; no process remains
-   */
-  public static LocalLab start(Settings settings, Observers observers)
-      throws IOException, InterruptedException {
-    return start(settings, observers, false);
-  }
-
-  /**
-   * Like {@link #start(Settings, Observers)}, with a choice of the nodes' mode.
-   *
-   * @param strict whether they refuse what AWS refuses
-   */
-  public static LocalLab start(Settings settings, Observers observers, boolean strict)
-      throws IOException, InterruptedException {
-    return start(settings, observers, LabSetup.usual(strict));
-  }
-
-  /**
-   * Like {@link #start(Settings, Observers)}, with the nodes' mode, names and configuration.
-   *
+   * @param setup the nodes' mode, names and configuration
    * @throws IllegalArgumentException if the zone IDs do not fit the topology
+   * @throws IOException if it does not serve; no process remains
    */
   public static LocalLab start(Settings settings, Observers observers, LabSetup setup)
       throws IOException, InterruptedException {

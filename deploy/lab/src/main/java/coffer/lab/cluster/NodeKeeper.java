@@ -26,12 +26,6 @@ public final class NodeKeeper implements AutoCloseable {
   /**
    * @param cluster whose nodes all run
    * @param onReturn is called when a node was started, or goes on after a pause
-   */
-  public NodeKeeper(LocalCluster cluster, Consumer<NodeId> onReturn) {
-    this(cluster, onReturn, true);
-  }
-
-  /**
    * @param restarts whether to start a node again that has ended by itself
    */
   public NodeKeeper(LocalCluster cluster, Consumer<NodeId> onReturn, boolean restarts) {

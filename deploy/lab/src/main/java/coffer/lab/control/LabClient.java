@@ -14,7 +14,6 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.List;
 
 /** A client of the pages below {@code /-/lab/}. */
 public final class LabClient {
@@ -86,11 +85,6 @@ public final class LabClient {
       report = report();
     }
     return report;
-  }
-
-  /** Returns the acknowledged objects that are not there, with what was found. */
-  public List<String> missingObjects() throws IOException {
-    return checkObjects().missing();
   }
 
   /** Reads all acknowledged objects, and compares them with what was written. */

@@ -55,11 +55,6 @@ public final class LabRecord implements AutoCloseable {
     }
 
     @Override
-    public void completed(RequestRecord attempt) {
-      recorder.completed(attempt);
-    }
-
-    @Override
     public void completed(RequestRecord attempt, Execution execution) {
       recorder.completed(attempt, execution);
     }

@@ -20,11 +20,10 @@ public interface RequestListener {
   /** The gateway begins to serve a request. */
   default void begun() {}
 
-  /** Called once for each request that has begun. */
-  void completed(RequestRecord attempt);
-
-  /** The gateway calls this form, for receivers that want to know what the node has done. */
-  default void completed(RequestRecord attempt, Execution execution) {
-    completed(attempt);
-  }
+  /**
+   * Called once for each request that has begun.
+   *
+   * @param execution what the node has done
+   */
+  void completed(RequestRecord attempt, Execution execution);
 }

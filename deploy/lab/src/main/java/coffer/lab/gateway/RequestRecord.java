@@ -55,41 +55,6 @@ public record RequestRecord(
   private static final Set<String> BUCKET_PROBES =
       Set.of("HeadBucket", "GetBucketLocation", "DeleteBucket");
 
-  /** Creates the record of a request whose body was not read. */
-  public RequestRecord(
-      Instant begin,
-      Duration latency,
-      String zone,
-      S3Call call,
-      String invocation,
-      int attempt,
-      int attemptsMax,
-      int status,
-      String error,
-      String etag,
-      long sent,
-      long received,
-      List<String> faults,
-      String client) {
-    this(
-        begin,
-        latency,
-        zone,
-        call,
-        invocation,
-        attempt,
-        attemptsMax,
-        status,
-        error,
-        etag,
-        sent,
-        received,
-        faults,
-        client,
-        Change.of(call),
-        CustomerKey.NONE);
-  }
-
   /**
    * Whether the attempt failed: an error of the service, also after the status 200, a refusal, or
    * no whole response. Errors on which programs build, such as NoSuchKey and PreconditionFailed,

@@ -63,12 +63,6 @@ public final class AwsProxy implements AutoCloseable {
    * @param gateway the lab's endpoint for all zones
    * @param notes receives the reason of each refusal once, since many clients do not show it
    */
-  public static AwsProxy start(URI gateway, AwsHosts hosts, Consumer<String> notes)
-      throws IOException {
-    return start(gateway, hosts, AwsHosts.REGION, notes);
-  }
-
-  /** Like {@link #start(URI, AwsHosts, Consumer)}, for a lab in any region. */
   public static AwsProxy start(URI gateway, AwsHosts hosts, String region, Consumer<String> notes)
       throws IOException {
     var server = new ServerSocket(0, CONNECTIONS_MAX, LOOPBACK);

@@ -36,11 +36,6 @@ public final class Recorder implements RequestListener, AutoCloseable {
   }
 
   @Override
-  public void completed(RequestRecord attempt) {
-    completed(attempt, Execution.NONE);
-  }
-
-  @Override
   public void completed(RequestRecord attempt, Execution execution) {
     try {
       if (!attempt.client().startsWith(RootClient.USER_AGENT)) {

@@ -31,38 +31,6 @@ public record Report(
     List<Verdict> expectations,
     Writes writes) {
 
-  /** Creates a report without figures of writes. */
-  public Report(
-      String title,
-      String began,
-      double seconds,
-      Totals totals,
-      int inProgress,
-      double writePause,
-      List<FaultSpan> faults,
-      Timeline timeline,
-      List<Latency> latency,
-      List<Latency> attempts,
-      List<Way> failed,
-      List<Way> recovered,
-      List<Verdict> expectations) {
-    this(
-        title,
-        began,
-        seconds,
-        totals,
-        inProgress,
-        writePause,
-        faults,
-        timeline,
-        latency,
-        attempts,
-        failed,
-        recovered,
-        expectations,
-        new Writes(0, false));
-  }
-
   /**
    * @param failing whether a write has failed, and none has succeeded since
    */
@@ -86,12 +54,7 @@ public record Report(
    * @param end the end of the report if the fault is under way
    */
   public record FaultSpan(
-      String text, double begin, double end, boolean underWay, Contact contact) {
-    /** Creates the span of a fault whose requests were not counted. */
-    public FaultSpan(String text, double begin, double end, boolean underWay) {
-      this(text, begin, end, underWay, Contact.NONE);
-    }
-  }
+      String text, double begin, double end, boolean underWay, Contact contact) {}
 
   /**
    * What a fault has met.
@@ -117,13 +80,7 @@ public record Report(
       int[] retried,
       Map<String, int[]> errors,
       double[] slowest,
-      List<String> answers) {
-    /** Creates a timeline whose errors are all failures. */
-    public Timeline(
-        double step, int[] succeeded, int[] retried, Map<String, int[]> errors, double[] slowest) {
-      this(step, succeeded, retried, errors, slowest, List.of());
-    }
-  }
+      List<String> answers) {}
 
   /**
    * @param operation empty for all
@@ -138,13 +95,7 @@ public record Report(
       double p90,
       double p99,
       double max,
-      long failed) {
-    /** Creates a row without failed requests. */
-    public Latency(
-        String operation, String zone, long count, double p50, double p90, double p99, double max) {
-      this(operation, zone, count, p50, p90, p99, max, 0);
-    }
-  }
+      long failed) {}
 
   /** A request's way through the faults. */
   public record Way(

@@ -29,13 +29,9 @@ public sealed interface Expectation {
 
   /**
    * @param lost objects that were acknowledged and are missing
+   * @param answers the writes that were executed, but whose answer was lost
    */
-  Verdict check(Report report, List<String> lost);
-
-  /** Like {@link #check(Report, List)}, for a run whose lost answers are known. */
-  default Verdict check(Report report, List<String> lost, LostAnswers answers) {
-    return check(report, lost);
-  }
+  Verdict check(Report report, List<String> lost, LostAnswers answers);
 
   /** No request was given up by its client. */
   record NoFailure() implements Expectation {
@@ -45,7 +41,7 @@ public sealed interface Expectation {
     }
 
     @Override
-    public Verdict check(Report report, List<String> lost) {
+    public Verdict check(Report report, List<String> lost, LostAnswers answers) {
       // A test whose application uses another S3 proves nothing.
       return report.totals().requests() == 0
           ? new Verdict(text(), false, "no request reached the lab")
@@ -68,7 +64,7 @@ public sealed interface Expectation {
     }
 
     @Override
-    public Verdict check(Report report, List<String> lost) {
+    public Verdict check(Report report, List<String> lost, LostAnswers answers) {
       return row(report)
           .map(row -> verdict(report, row))
           .orElseGet(() -> new Verdict(text(), false, "no such request succeeded"));
@@ -106,7 +102,7 @@ public sealed interface Expectation {
     }
 
     @Override
-    public Verdict check(Report report, List<String> lost) {
+    public Verdict check(Report report, List<String> lost, LostAnswers answers) {
       if (report.writes().failing()) {
         var found =
             report.writes().succeeded() == 0
@@ -126,11 +122,6 @@ public sealed interface Expectation {
     @Override
     public String text() {
       return TEXT;
-    }
-
-    @Override
-    public Verdict check(Report report, List<String> lost) {
-      return check(report, lost, LostAnswers.NONE);
     }
 
     @Override
@@ -159,7 +150,7 @@ public sealed interface Expectation {
     }
 
     @Override
-    public Verdict check(Report report, List<String> lost) {
+    public Verdict check(Report report, List<String> lost, LostAnswers answers) {
       var found =
           lost.isEmpty()
               ? "all objects are intact"

@@ -4,7 +4,6 @@ import coffer.lab.Lab;
 import coffer.lab.cluster.Reason;
 import coffer.lab.control.CheckedObjects;
 import coffer.lab.control.LabClient;
-import coffer.lab.proxy.AwsHosts;
 import coffer.lab.proxy.AwsProxy;
 import coffer.lab.report.LostAnswers;
 import coffer.lab.report.Report;
@@ -33,11 +32,6 @@ public final class ScenarioRun {
   /**
    * @param console for the progress
    */
-  public ScenarioRun(Scenario scenario, LabClient lab, PrintStream console) {
-    this(scenario, lab, AwsHosts.REGION, console);
-  }
-
-  /** A run in a lab of any region. */
   public ScenarioRun(Scenario scenario, LabClient lab, String region, PrintStream console) {
     this.region = region;
     this.scenario = scenario;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.lab.cluster.ClusterUnderTest.Credentials;
 import coffer.lab.cluster.RootClient;
+import coffer.lab.gateway.Execution;
 import coffer.lab.gateway.Gateway;
 import coffer.lab.gateway.RequestRecord;
 import coffer.lab.gateway.Traffic;
@@ -49,7 +50,9 @@ final class ObjectCheckTest {
     store = new FakeStore();
     recorder = new Recorder(folder.resolve("requests.jsonl"));
     var zones = List.of(new Zone("zone1-az1", List.of(store.address())));
-    gateway = Gateway.start(zones, 0, new Traffic(1), records::add, any -> Optional.empty());
+    gateway =
+        Gateway.start(
+            zones, 0, new Traffic(1), (record, _) -> records.add(record), any -> Optional.empty());
   }
 
   @AfterEach
@@ -221,7 +224,7 @@ final class ObjectCheckTest {
     client.send(request.build(), BodyHandlers.discarding());
     var attempt = records.take();
     recorder.begun();
-    recorder.completed(attempt);
+    recorder.completed(attempt, Execution.NONE);
     return attempt;
   }
 }

@@ -60,8 +60,10 @@ final class AwsProxyTest {
   void start() throws IOException {
     node = new FakeNode();
     var zones = List.of(node.zone("zone1-az1"));
-    gateway = Gateway.start(zones, 0, traffic, records::add, request -> Optional.empty());
-    proxy = AwsProxy.start(gateway.endpoint(), HOSTS, notes::add);
+    gateway =
+        Gateway.start(
+            zones, 0, traffic, (record, _) -> records.add(record), request -> Optional.empty());
+    proxy = AwsProxy.start(gateway.endpoint(), HOSTS, AwsHosts.REGION, notes::add);
     variables.putAll(Map.of("no_proxy", "*", "ALL_PROXY", "socks5://localhost:1"));
     proxy.direct(variables);
   }
@@ -137,7 +139,7 @@ final class AwsProxyTest {
     assertEquals("localhost,127.0.0.1,::1", variables.get("no_proxy"));
     assertNull(variables.get("ALL_PROXY"));
     var others = new HashMap<String, String>();
-    try (var second = AwsProxy.start(gateway.endpoint(), HOSTS, notes::add)) {
+    try (var second = AwsProxy.start(gateway.endpoint(), HOSTS, AwsHosts.REGION, notes::add)) {
       second.direct(others);
       assertThrows(SSLHandshakeException.class, () -> connect(others));
       assertTrue(notes.take().contains("trust the CA"));

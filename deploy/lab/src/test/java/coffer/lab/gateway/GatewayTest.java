@@ -50,17 +50,9 @@ final class GatewayTest {
             zones,
             0,
             traffic,
-            new RequestListener() {
-              @Override
-              public void completed(RequestRecord attempt) {
-                records.add(attempt);
-              }
-
-              @Override
-              public void completed(RequestRecord attempt, Execution execution) {
-                executions.add(execution);
-                completed(attempt);
-              }
+            (attempt, execution) -> {
+              executions.add(execution);
+              records.add(attempt);
             },
             request -> Optional.of(new LocalPages.Response(200, "text/plain", request.path())));
   }

@@ -62,7 +62,7 @@ final class ApplicationIT {
     assertTrue(report.totals().recovered() > 0, report::toString);
     assertTrue(report.failed().getFirst().attempts().size() > 1, report::toString);
     assertEquals(2, report.faults().size());
-    assertEquals(List.of(), client.missingObjects());
+    assertEquals(List.of(), client.checkObjects().missing());
   }
 
   private static S3Client s3(URI endpoint, Lab lab) {
@@ -131,9 +131,9 @@ final class ApplicationIT {
         """;
     var scenario = new Scenario("proxy", 1, List.of(), List.of());
     var hosts = new AwsHosts(lab.topology().zoneNames());
-    try (var proxy = AwsProxy.start(lab.endpoint(), hosts, NOWHERE::println)) {
+    try (var proxy = AwsProxy.start(lab.endpoint(), hosts, lab.region(), NOWHERE::println)) {
       var report =
-          new ScenarioRun(scenario, new LabClient(lab.endpoint()), NOWHERE)
+          new ScenarioRun(scenario, new LabClient(lab.endpoint()), lab.region(), NOWHERE)
               .run(List.of("bash", "-c", puts), root, Optional.of(proxy));
       assertEquals(
           "exit code 22; 1 of 2 requests failed: PutObject tls-only/plain (403 AccessDenied, no"
@@ -177,7 +177,8 @@ final class ApplicationIT {
     var root =
         new Credentials(lab.credentials().accessKeyId(), lab.credentials().secretAccessKey());
     new RootClient(List.of(lab.endpoint()), root).s3("PUT", "/" + BUCKET + "/parts", "other");
-    assertEquals(List.of(BUCKET + "/parts differs from the last write"), client.missingObjects());
+    assertEquals(
+        List.of(BUCKET + "/parts differs from the last write"), client.checkObjects().missing());
   }
 
   @Test
@@ -207,7 +208,7 @@ final class ApplicationIT {
       throws IOException, InterruptedException {
     var faults = new FaultSyntax(new Topology(3, 1));
     var scenario = ScenarioFile.parse("test", text, faults, Optional.empty());
-    return new ScenarioRun(scenario, new LabClient(lab.endpoint()), NOWHERE)
+    return new ScenarioRun(scenario, new LabClient(lab.endpoint()), lab.region(), NOWHERE)
         .run(List.of("bash", "-c", command), lab.credentials());
   }
 

@@ -58,7 +58,7 @@ final class PairsIT {
         ScenarioFile.parse(pair, text, new FaultSyntax(lab.topology()), Optional.empty());
     var nowhere = new PrintStream(OutputStream.nullOutputStream());
     var report =
-        new ScenarioRun(scenario, new LabClient(lab.endpoint()), nowhere)
+        new ScenarioRun(scenario, new LabClient(lab.endpoint()), lab.region(), nowhere)
             .run(List.of("python3", "src/test/python/pairs.py", pair, program), lab.credentials());
     return report.expectations().stream().filter(verdict -> !verdict.held()).toList();
   }

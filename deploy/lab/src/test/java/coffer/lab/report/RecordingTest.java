@@ -130,7 +130,7 @@ final class RecordingTest {
   }
 
   private Report report(long millis) {
-    var fault = new Report.FaultSpan(FAULT, 0, 1, false);
+    var fault = new Report.FaultSpan(FAULT, 0, 1, false, new Report.Contact(0, 0, ""));
     return recording.report(List.of(fault), 0, BEGIN.plus(Duration.ofMillis(millis)));
   }
 }

@@ -1,5 +1,7 @@
 package coffer.lab.report;
 
+import coffer.lab.gateway.Change;
+import coffer.lab.gateway.CustomerKey;
 import coffer.lab.gateway.RequestRecord;
 import coffer.lab.gateway.S3Call;
 import java.time.Duration;
@@ -19,11 +21,12 @@ final class SampleRequests {
   static RequestRecord request(
       String operation, String key, int attempt, long at, long latency, int status, String fault) {
     var error = status == 0 ? RequestRecord.RESET : status >= 400 ? "SlowDown" : "";
+    var call = new S3Call(operation, "photos", key);
     return new RequestRecord(
         BEGIN.plusMillis(at),
         Duration.ofMillis(latency),
         "zone1-az1",
-        new S3Call(operation, "photos", key),
+        call,
         "id of " + key,
         attempt,
         3,
@@ -33,6 +36,8 @@ final class SampleRequests {
         0,
         0,
         fault.isEmpty() ? List.of() : List.of(fault),
-        "aws-sdk-java/2.57.8 ua/2.1");
+        "aws-sdk-java/2.57.8 ua/2.1",
+        Change.of(call),
+        CustomerKey.NONE);
   }
 }

@@ -26,14 +26,15 @@ final class ExpectationTest {
         0,
         2,
         List.of(),
-        new Report.Timeline(1, new int[0], new int[0], Map.of(), new double[0]),
+        new Report.Timeline(1, new int[0], new int[0], Map.of(), new double[0], List.of()),
         List.of(
-            new Report.Latency("", "", 9, 10, 100, 900, 1000),
-            new Report.Latency("GetObject", "", 5, 5, 50, 500, 600)),
+            new Report.Latency("", "", 9, 10, 100, 900, 1000, 0),
+            new Report.Latency("GetObject", "", 5, 5, 50, 500, 600, 0)),
         List.of(),
         List.of(),
         List.of(),
-        List.of());
+        List.of(),
+        new Report.Writes(0, false));
   }
 
   @ParameterizedTest
@@ -49,7 +50,7 @@ final class ExpectationTest {
     "no object lost, false, '1 lost, including b/k'"
   })
   void verdictsSayWhatWasFound(String expectation, boolean held, String found) {
-    var verdict = Expectation.parse(expectation).check(REPORT, List.of("b/k"));
+    var verdict = Expectation.parse(expectation).check(REPORT, List.of("b/k"), LostAnswers.NONE);
     assertEquals(held, verdict.held());
     assertEquals(found, verdict.found());
   }
@@ -72,7 +73,7 @@ final class ExpectationTest {
   @Test
   void withoutRequestsNothingIsShown() {
     var none = report(new Report.Totals(0, 0, 0, 0, 0, 0, 0));
-    var verdict = Expectation.parse("no request fails").check(none, List.of());
+    var verdict = Expectation.parse("no request fails").check(none, List.of(), LostAnswers.NONE);
     assertEquals("no request reached the lab", verdict.found());
     assertFalse(verdict.held());
   }

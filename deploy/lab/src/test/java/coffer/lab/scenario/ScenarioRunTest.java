@@ -34,6 +34,7 @@ final class ScenarioRunTest {
             new ScenarioRun(
                 new Scenario("test", 1, List.of(), List.of()),
                 new LabClient(gateway.endpoint()),
+                "us-east-1",
                 new PrintStream(OutputStream.nullOutputStream()));
         assertEquals(
             new Verdict("the cluster serves again", false, "z1n1 is down"),

@@ -8,6 +8,9 @@ import coffer.lab.cluster.Topology;
 import coffer.lab.control.CheckedObjects;
 import coffer.lab.fault.FaultSyntax;
 import coffer.lab.fault.InjectedFault;
+import coffer.lab.gateway.Change;
+import coffer.lab.gateway.CustomerKey;
+import coffer.lab.gateway.Execution;
 import coffer.lab.gateway.RequestRecord;
 import coffer.lab.gateway.S3Call;
 import coffer.lab.report.Recorder;
@@ -299,12 +302,13 @@ final class VerdictsTest {
   private void requestOf(
       String key, int second, String operation, int status, String error, String... touched) {
     recorder.begun();
+    var call = new S3Call(operation, bucket, key);
     recorder.completed(
         new RequestRecord(
             begin.plusSeconds(second),
             Duration.ofMillis(10),
             "zone1-az1",
-            new S3Call(operation, bucket, key),
+            call,
             "invocation " + ++requests,
             1,
             1,
@@ -314,7 +318,10 @@ final class VerdictsTest {
             0,
             0,
             List.of(touched),
-            "application"));
+            "application",
+            Change.of(call),
+            CustomerKey.NONE),
+        Execution.NONE);
   }
 
   private Report report() {

@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
  *   <li>{@code --url} or {@code --profile}: a node's S3 port, with the credentials of the AWS CLI.
  *   <li>{@code --data}, {@code --config} or {@code --drive}: the node of that folder.
  *   <li>The default data folder or the server of the AWS variables, whichever there is. With both,
- *       the folder, or the server after {@link #awsFirst}, as in earlier releases.
+ *       the folder, or the server after {@link #awsFirst}.
  * </ol>
  */
 public abstract sealed class SharedOptions permits StoreOptions, SharedOptions.WithoutUrl {
