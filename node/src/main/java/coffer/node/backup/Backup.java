@@ -182,7 +182,7 @@ public final class Backup {
         made.write(
             place, digest -> node.call(new NodeCall.Seal(digest, about.rootKey()), String.class));
         Copied.in(place).clear();
-        if (made.wasComplete() && copied.keyCustody().isSaved() && about.checksIndex()) {
+        if (made.wasComplete() && copied.keyCustody().isSaved()) {
           node.call(new NodeCall.Succeeded(new LastBackup(made.id(), made.time().toEpochMilli())));
         }
         backup.nameUnread(made, progress);
@@ -304,7 +304,7 @@ public final class Backup {
   private Frozen freeze(String group) throws IOException {
     var frozen = node.call(new NodeCall.Freeze(job, group), Frozen.class);
     var key = frozen.rootKey();
-    if (key != null && !about.has(key)) {
+    if (!about.has(key)) {
       throw new IOException(
           "the rows of %s are under root key %s, which this node does not have: back up through a node that is already rotated"
               .formatted(group, RootKey.fingerprint(key)));
@@ -417,7 +417,7 @@ public final class Backup {
     try {
       fetch(source, local);
       boolean intact = RowFiles.isIntact(local);
-      if (!intact && about.checksIndex()) {
+      if (!intact) {
         var damage = file.name() + " in the index of " + group + " is damaged";
         switch (node.call(
             new NodeCall.ReportDamage(job, group, file.name()), NodeCall.Replacement.class)) {

@@ -33,7 +33,7 @@ public interface BackupKeys extends AutoCloseable {
     }
     try (var node = found.get()) {
       var about = node.call(new NodeCall.Describe(), Description.class);
-      return about.checksIndex() && about.has(manifest.rootKey())
+      return about.has(manifest.rootKey())
           ? Optional.of(node.again().reading(manifest))
           : Optional.empty();
     } catch (IOException stopped) {

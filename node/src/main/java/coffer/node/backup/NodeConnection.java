@@ -16,7 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -117,12 +116,9 @@ public final class NodeConnection implements BackupKeys {
   public List<byte[]> rowKeys(String group) throws IOException {
     var about = call(new NodeCall.Describe(), NodeCall.Description.class);
     var keys = new ArrayList<byte[]>();
-    // A node that cannot tell them is of a release that encrypts no rows.
-    if (about.checksIndex()) {
-      keys.add(call(new NodeCall.RowKey(group, about.rootKey())));
-      for (var earlier : Objects.requireNonNullElse(about.earlierRootKeys(), List.<String>of())) {
-        keys.add(call(new NodeCall.RowKey(group, earlier)));
-      }
+    keys.add(call(new NodeCall.RowKey(group, about.rootKey())));
+    for (var earlier : about.earlierRootKeys()) {
+      keys.add(call(new NodeCall.RowKey(group, earlier)));
     }
     return keys;
   }

@@ -64,7 +64,7 @@ final class SavedGroupsTest {
 
   @Test
   void backupFailsWithoutGroupThatTheSavedRegionLists() throws IOException {
-    var region = new NodeCall.Frozen(List.of(), null, Map.of("objects", "region"));
+    var region = new NodeCall.Frozen(List.of(), "key", Map.of("objects", "region"));
     Backup.requireAllGroups(List.of("objects", "zone/a", "region"), region);
     assertEquals(
         "the group objects was added to the index as the backup began: start it again",
@@ -72,8 +72,7 @@ final class SavedGroupsTest {
                 IOException.class,
                 () -> Backup.requireAllGroups(List.of("zone/a", "region"), region))
             .getMessage());
-    Backup.requireAllGroups(
-        List.of("region"), NodeCall.JSON.readValue("{\"files\":[]}", NodeCall.Frozen.class));
+    Backup.requireAllGroups(List.of("region"), new NodeCall.Frozen(List.of(), "key", Map.of()));
   }
 
   @Test

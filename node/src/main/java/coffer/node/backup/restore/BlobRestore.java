@@ -10,7 +10,6 @@ import coffer.node.backup.format.PackedBlob;
 import coffer.node.backup.place.PlaceFiles;
 import coffer.node.backup.service.NodeCall;
 import coffer.node.backup.service.NodeCall.Chunk;
-import coffer.node.backup.service.NodeCall.Description;
 import coffer.node.runtime.Count;
 import coffer.node.runtime.pace.Heartbeat;
 import coffer.node.runtime.scratch.ScratchTable;
@@ -121,16 +120,13 @@ final class BlobRestore {
   }
 
   /**
-   * Number of the restored blobs that lack a copy or a shard; 0 if the node cannot tell.
+   * Number of the restored blobs that lack a copy or a shard.
    *
    * @param lost those of the wanted blobs that were not restored
    */
-  long incomplete(
-      Description about, String group, BlobIds wanted, BlobIds lost, UnaryOperator<String> ids)
+  long incomplete(String group, BlobIds wanted, BlobIds lost, UnaryOperator<String> ids)
       throws IOException {
-    return about.findsBlobs()
-        ? redundancy.lacking(group, lost.size() == 0 ? wanted : wanted.without(lost), ids)
-        : 0;
+    return redundancy.lacking(group, lost.size() == 0 ? wanted : wanted.without(lost), ids);
   }
 
   /** Returns false at a damaged piece; the node gives up a blob whose end does not come. */

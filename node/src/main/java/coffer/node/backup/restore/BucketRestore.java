@@ -203,10 +203,6 @@ public final class BucketRestore {
 
   private static void requireReady(NodeConnection node, Description about, Request request)
       throws IOException {
-    if (!about.restoresObjects()) {
-      throw new IOException("the node runs an earlier release: restart it with this release");
-    }
-    node.call(new NodeCall.RequireObjectRestore(false));
     if (node.call(new NodeCall.FindRestore()).length > 0) {
       throw new IOException("a full restore into this cluster has to finish first");
     }
@@ -228,9 +224,9 @@ public final class BucketRestore {
     }
     BlobRestore.OnDamage check = () -> requireWhole(blobs);
     check.check();
-    boolean again = unused.resumed() && about.findsBlobs();
-    var lost = blobs.restore(found.group(), wanted, ids::blob, again, check);
-    long incomplete = blobs.incomplete(about, found.group(), wanted, lost, ids::blob);
+
+    var lost = blobs.restore(found.group(), wanted, ids::blob, unused.resumed(), check);
+    long incomplete = blobs.incomplete(found.group(), wanted, lost, ids::blob);
     held.requireHeld();
     unused.use();
     var bucket = open(about, true);

@@ -264,7 +264,7 @@ public final class Restore {
       if (begun.filter(Progress::dataWritten).isPresent()) {
         leftOut = Math.max(leftOut, begun.get().leftOut());
         refused = begun.get().refused();
-        countIncomplete(about);
+        countIncomplete();
       } else {
         for (var source : sources) {
           source.index.forEachBlob(blob -> source.blobs.add(blob.blobId()));
@@ -273,10 +273,8 @@ public final class Restore {
         SavedAuditLogs.restore(
             manifest, files, node, data, skipDamaged ? Optional.of(progress) : Optional.empty());
         mark(begun.orElse(new Progress(manifest.id(), false)));
-        if (about.storage() != null) {
-          progress.accept("storing blobs as " + about.storage());
-        }
-        restoreData(begun, about);
+        progress.accept("storing blobs as " + about.storage());
+        restoreData(begun);
         held.requireHeld();
         mark(new Progress(manifest.id(), true, leftOut, refused, null));
       }
@@ -302,11 +300,11 @@ public final class Restore {
   }
 
   /** For an attempt that finds the data written. */
-  private void countIncomplete(Description about) throws IOException {
+  private void countIncomplete() throws IOException {
     for (var source : sources) {
       source.index.forEachBlob(blob -> source.blobs.add(blob.blobId()));
       var lost = blobs.lacking(source.blobs);
-      incomplete += blobs.incomplete(about, source.to, source.blobs, lost, id -> id);
+      incomplete += blobs.incomplete(source.to, source.blobs, lost, id -> id);
     }
   }
 
@@ -340,14 +338,14 @@ public final class Restore {
     node.call(new NodeCall.MarkRestore(reached));
   }
 
-  private void restoreData(Optional<Progress> begun, Description about) throws IOException {
-    boolean again = begun.isPresent() && about.findsBlobs();
+  private void restoreData(Optional<Progress> begun) throws IOException {
+    boolean again = begun.isPresent();
     var lost = new ArrayList<BlobIds>();
     try {
       for (var source : sources) {
         lost.add(blobs.restore(source.to, source.blobs, id -> id, again, this::requireWhole));
         missing += lost.getLast().size();
-        incomplete += blobs.incomplete(about, source.to, source.blobs, lost.getLast(), id -> id);
+        incomplete += blobs.incomplete(source.to, source.blobs, lost.getLast(), id -> id);
       }
     } catch (SavedGroups.DamagedFileException damaged) {
       if (begun.isEmpty()) {

@@ -3,6 +3,7 @@ package coffer.node.backup.service;
 import coffer.audit.AuditSurvey;
 import coffer.kms.rootkey.RootKeySource;
 import coffer.kms.rootkey.Rotation;
+import coffer.kms.stage.Reason;
 import coffer.kms.stage.StageFailure;
 import coffer.node.backup.format.Manifest;
 import coffer.node.backup.service.NodeCall.Description;
@@ -11,11 +12,10 @@ import coffer.node.index.SavedIndex;
 import coffer.node.index.StorePause;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
-import coffer.node.peer.level.FeatureLevel;
+import coffer.node.peer.PeerServer;
 import coffer.node.peer.placement.ChosenGroup;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.GroupDirectory;
-import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Scope;
 import coffer.node.runtime.Count;
@@ -41,9 +41,6 @@ final class BackupCalls {
   private static final Duration SILENT_TIMEOUT = Duration.ofSeconds(3);
 
   private static final byte[] NOTHING = {};
-
-  /** The first byte of blobs that stay copies under a layout. */
-  private static final String UNCODED = "04";
 
   static final String WAY_OUT =
       "start the nodes that are down, or use coffer recover if they are permanently lost";
@@ -226,8 +223,7 @@ final class BackupCalls {
         done(node.index().backup().hide(from, to, unbound, call.bytes()), NOT_WRITTEN);
         yield NOTHING;
       }
-      case NodeCall.RequireObjectRestore(var here) ->
-          here ? NOTHING : broadcast(new NodeCall.RequireObjectRestore(true));
+      case NodeCall.RequireObjectRestore() -> NOTHING;
       case NodeCall.OpenBucket open ->
           NodeCall.JSON.writeValueAsBytes(buckets.open(open, call.bytes()));
       case NodeCall.EnsureKey key -> buckets.ensureKey(key, call.bytes());
@@ -240,7 +236,6 @@ final class BackupCalls {
       case NodeCall.WriteObjects(var from, var target, var ids) ->
           refused(objects(from).write(target, ids, call.bytes()));
       case NodeCall.WriteChunks(var group, var written) -> {
-        requireKnown(written);
         restored.write(groups.scope(group), written, call.data());
         yield NOTHING;
       }
@@ -265,21 +260,6 @@ final class BackupCalls {
     return replicated || node.mirrored().getAsBoolean()
         ? NodeCall.Replacement.OTHER_REPLICA
         : NodeCall.Replacement.NONE;
-  }
-
-  private void requireKnown(List<NodeCall.Chunk> chunks) throws IOException {
-    if (chunks.stream().anyMatch(chunk -> isTooNew(chunk.blob()))) {
-      throw new IOException(
-          "the backup has blobs that nodes of earlier releases cannot store: upgrade all nodes, and"
-              + " repeat the restore");
-    }
-  }
-
-  private boolean isTooNew(String blob) {
-    var level = node.index().level();
-    return PieceId.isSmall(blob)
-        ? !level.reached(FeatureLevel.JOBS)
-        : blob.startsWith(UNCODED) && !level.reached(FeatureLevel.PARTITIONS);
   }
 
   private boolean isChoosingIndexNodes() {
@@ -318,12 +298,9 @@ final class BackupCalls {
         node.index().backup().unbound(),
         secrets.recognition(),
         sealed,
-        true,
         secrets.earlier(),
         node.rootKey().rotation().stage() != Rotation.Stage.DONE,
-        true,
         storage(search.view().map()),
-        true,
         groups.otherGroups(),
         node.servedFolders().get(),
         true,
@@ -389,8 +366,8 @@ final class BackupCalls {
               throw new IOException(
                   "node "
                       + member.nodeId()
-                      + " cannot take part: it runs an earlier release, or is"
-                      + " starting",
+                      + " cannot take part: "
+                      + (PeerServer.saysNoHandler(failed) ? "it is starting" : Reason.of(failed)),
                   failed);
             }
           }

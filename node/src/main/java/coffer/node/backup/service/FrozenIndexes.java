@@ -22,7 +22,6 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -102,7 +101,7 @@ public final class FrozenIndexes {
   Listed listBlobs(NodeCall.ListBlobs call) throws IOException {
     var saved = folder(call.job(), call.group());
     var list = saved.resolve(checked(call.table()) + LIST);
-    var after = HexFormat.of().parseHex(Objects.requireNonNullElse(call.after(), ""));
+    var after = HexFormat.of().parseHex(call.after());
     if (after.length == 0) {
       Files.deleteIfExists(list);
     } else if (!Files.exists(list)) {
@@ -121,9 +120,7 @@ public final class FrozenIndexes {
             }
           };
       try (var rows = new SavedIndex(saved, rowKeys)) {
-        next =
-            rows.forSomeBlobsOf(
-                table, after, call.after() == null ? Long.MAX_VALUE : STEP_BYTES, listed);
+        next = rows.forSomeBlobsOf(table, after, STEP_BYTES, listed);
       } catch (IOException damaged) {
         // The backup finds the damage when it checks that file, which may be another table.
         SavedIndex.forBlobsOfDamaged(table, rowKeys, listed);

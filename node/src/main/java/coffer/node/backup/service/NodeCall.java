@@ -6,6 +6,7 @@ import coffer.node.index.LastBackup;
 import coffer.node.index.NewIds;
 import coffer.node.index.ObjectRestore.Target;
 import coffer.node.peer.placement.Scope;
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -51,13 +52,12 @@ public sealed interface NodeCall {
    * Lists the blobs that rows of a saved table refer to, see {@code BlobList}, in a new file; the
    * answer is a {@link Listed}. In steps, since a table may stand for gigabytes of long values.
    *
-   * @param after empty at first, then {@link Listed#next}; null, from earlier releases, for all
+   * @param after empty at first, then {@link Listed#next}
    */
-  record ListBlobs(String job, String group, String table, @Nullable String after)
-      implements NodeCall {}
+  record ListBlobs(String job, String group, String table, String after) implements NodeCall {}
 
   /**
-   * A list of blobs so far; earlier releases read it as a {@link SavedFile}.
+   * A list of blobs so far.
    *
    * @param next null when it is whole
    */
@@ -146,12 +146,8 @@ public sealed interface NodeCall {
   /** Writes delete markers for the objects that a restore leaves out, whose rows follow. */
   record HideObjects(String from, String to, boolean unbound) implements NodeCall {}
 
-  /**
-   * Is refused unless all nodes that answer can read what {@link WriteObjects} writes.
-   *
-   * @param here whether this node alone is asked
-   */
-  record RequireObjectRestore(boolean here) implements NodeCall {}
+  /** Has no effect. Release 0.5.0 sends it before it restores a bucket. */
+  record RequireObjectRestore() implements NodeCall {}
 
   /**
    * Asks for the {@link FoundBucket} that gets the objects of a saved one, whose row follows.
@@ -169,11 +165,10 @@ public sealed interface NodeCall {
    * operator may follow the 1, in UTF-8.
    *
    * @param restore whether to restore a KMS key that it lacks
-   * @param savedAt the time of the backup; absent from earlier versions
-   * @param materialId that of the objects to restore; absent from earlier versions
+   * @param savedAt the time of the backup
+   * @param materialId that of the objects to restore
    */
-  record EnsureKey(
-      boolean unbound, boolean restore, @Nullable String savedAt, @Nullable String materialId)
+  record EnsureKey(boolean unbound, boolean restore, String savedAt, String materialId)
       implements NodeCall {}
 
   /** Asks for the placement of each saved version whose row follows. */
@@ -217,15 +212,12 @@ public sealed interface NodeCall {
    * @param unbound whether the index may have rows without an authentication code
    * @param rootKey a value by which the root key is recognized
    * @param sealed small files of the data folder, encrypted, by name
-   * @param restoresObjects whether it knows {@link WriteObjects}; absent from earlier releases
-   * @param earlierRootKeys those that the root key has replaced; absent from earlier releases
+   * @param earlierRootKeys those that the root key has replaced
    * @param rotating whether rows may still be under one of these
-   * @param checksIndex whether it knows {@link ReportDamage} and the other calls of release 0.5.0
-   * @param findsBlobs whether it knows {@link FindBlobs}; absent from earlier releases
-   * @param storage how it stores blobs, for example {@code 3 copies}; absent from earlier releases
+   * @param storage how it stores blobs, for example {@code 3 copies}
    * @param otherGroups the ids of the scopes of the groups that are not named like them
    * @param servedFolders the file systems whose files no backup has, as they are named to people
-   * @param readsAuditLogs whether it knows {@link ListAuditLogs}; absent from earlier releases
+   * @param readsAuditLogs whether it knows {@link ListAuditLogs}, as release 0.5.0 does not
    * @param keyCustody whether the root key outlives the machine
    */
   record Description(
@@ -237,33 +229,38 @@ public sealed interface NodeCall {
       boolean unbound,
       String rootKey,
       Map<String, byte[]> sealed,
-      boolean restoresObjects,
-      @Nullable List<String> earlierRootKeys,
+      List<String> earlierRootKeys,
       boolean rotating,
-      boolean findsBlobs,
-      @Nullable String storage,
-      boolean checksIndex,
+      String storage,
       Map<String, String> otherGroups,
       List<String> servedFolders,
       boolean readsAuditLogs,
       KeyCustody keyCustody) {
 
     public Description {
-      // Earlier releases send none.
+      otherGroups = Map.copyOf(otherGroups);
+      // Release 0.5.0 sends neither of these.
       servedFolders = servedFolders == null ? List.of() : List.copyOf(servedFolders);
-      otherGroups = otherGroups == null ? Map.of() : Map.copyOf(otherGroups);
       keyCustody = keyCustody == null ? KeyCustody.ON_MACHINE : keyCustody;
+    }
+
+    /** A command of release 0.5.0 makes some calls only to a node that says that it knows them. */
+    @JsonAnyGetter
+    Map<String, Boolean> knownCalls() {
+      return Map.of("restoresObjects", true, "findsBlobs", true, "checksIndex", true);
     }
 
     /** The fingerprints of the root key and of those that it has replaced. */
     public List<String> fingerprints() {
-      var earlier = Stream.ofNullable(earlierRootKeys).flatMap(List::stream);
-      return Stream.concat(Stream.of(rootKey), earlier).map(RootKey::fingerprint).toList();
+
+      return Stream.concat(Stream.of(rootKey), earlierRootKeys.stream())
+          .map(RootKey::fingerprint)
+          .toList();
     }
 
     /** Whether the node has that root key, as the present one or an earlier one. */
     public boolean has(String key) {
-      return rootKey.equals(key) || (earlierRootKeys != null && earlierRootKeys.contains(key));
+      return rootKey.equals(key) || earlierRootKeys.contains(key);
     }
 
     /** The name of the group that takes new buckets of the scope; empty if it has no node. */
@@ -274,20 +271,20 @@ public sealed interface NodeCall {
     }
 
     public boolean rotated() {
-      return earlierRootKeys != null && !earlierRootKeys.isEmpty();
+      return !earlierRootKeys.isEmpty();
     }
   }
 
   /**
    * The saved files of a group.
    *
-   * @param rootKey that of the codes of its rows; absent from earlier releases
+   * @param rootKey that of the codes of its rows
    * @param otherGroups as in a {@link Description}, once the files were saved
    */
-  record Frozen(List<SavedFile> files, @Nullable String rootKey, Map<String, String> otherGroups) {
+  record Frozen(List<SavedFile> files, String rootKey, Map<String, String> otherGroups) {
     public Frozen {
-      // Earlier releases send none.
-      otherGroups = otherGroups == null ? Map.of() : Map.copyOf(otherGroups);
+
+      otherGroups = Map.copyOf(otherGroups);
     }
   }
 

@@ -8,7 +8,6 @@ import coffer.node.config.NodeConfiguration;
 import coffer.node.index.IndexNode;
 import coffer.node.index.KeyRestore;
 import coffer.node.index.salvage.LostAndFound;
-import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.placement.BucketHome;
 import coffer.node.peer.placement.Scope;
 import coffer.store.bucket.Bucket;
@@ -55,7 +54,7 @@ record RestoredBuckets(IndexNode index) {
             BucketHome.group(stored),
             true,
             made.lifecycle().isPresent(),
-            keepsCopies(made));
+            made.configuration().keepsCopies());
       }
       present = Optional.of(stored);
     }
@@ -74,7 +73,7 @@ record RestoredBuckets(IndexNode index) {
         present.map(BucketHome::group).orElseGet(() -> Scope.of(made).id()),
         false,
         bucket.lifecycle().filter(LifecycleConfiguration::anyEnabled).isPresent(),
-        keepsCopies(bucket));
+        bucket.configuration().keepsCopies());
   }
 
   private Optional<Bucket> find(String name) throws IOException {
@@ -93,10 +92,6 @@ record RestoredBuckets(IndexNode index) {
             .bucket(index.directory().scopeOf(call.group()).id(), call.bucketId());
     BackupCalls.done(index.index().createBucket(bucket), "the bucket was not created");
     return bucket.name();
-  }
-
-  private boolean keepsCopies(Bucket bucket) {
-    return bucket.configuration().keepsCopies() && index.level().reached(FeatureLevel.PARTITIONS);
   }
 
   /**
@@ -130,15 +125,14 @@ record RestoredBuckets(IndexNode index) {
   /** Answers whether the cluster has the key of this saved row now. */
   byte[] ensureKey(NodeCall.EnsureKey call, byte[] row) throws IOException {
     BackupCalls.done(index.regionCaughtUp().thenApply(_ -> true), "the index does not answer");
-    var savedAt = Optional.ofNullable(call.savedAt()).map(Instant::parse).orElse(Instant.EPOCH);
+    var savedAt = Instant.parse(call.savedAt());
     var saved = index.backup().objects(Manifest.REGION, call.unbound()).keyRow(row);
     // Twice, since a client's first write makes Coffer's own key, too.
     for (int attempt = 0; attempt < 2 && saved.isPresent(); attempt++) {
       var there = KeyRestore.ensure(index.keyRing(), saved.get(), call.restore(), savedAt);
       if (BackupCalls.done(there, "a key was not restored")) {
         var warning =
-            KeyRestore.warning(
-                    keys(), saved.get(), Optional.ofNullable(call.materialId()).orElse(""))
+            KeyRestore.warning(keys(), saved.get(), call.materialId())
                 .getBytes(StandardCharsets.UTF_8);
         return ByteBuffer.allocate(1 + warning.length).put((byte) 1).put(warning).array();
       }

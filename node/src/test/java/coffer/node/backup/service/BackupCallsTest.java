@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 final class BackupCallsTest {
-  /** By the kind of a refusal a node of an earlier release is recognized. */
+  /** By the kind of a refusal a node that is starting is told from one that is down. */
   @Test
   void refusalOfAnotherNodeKeepsItsType() {
     var refusal = new PeerException(PeerException.Kind.REFUSED, 503, "no handler");
