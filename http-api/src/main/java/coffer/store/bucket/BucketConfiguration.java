@@ -37,8 +37,8 @@ public record BucketConfiguration(
   private static final String COPIES = "copies";
 
   public BucketConfiguration {
-    // Messages of earlier releases have none.
-    documents = documents == null ? Map.of() : Map.copyOf(documents);
+
+    documents = Map.copyOf(documents);
   }
 
   /** The default configuration. */

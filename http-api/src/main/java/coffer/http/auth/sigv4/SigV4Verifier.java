@@ -136,20 +136,11 @@ public final class SigV4Verifier {
         Optional.of(canonical));
   }
 
-  /**
-   * The other forms in which a client may have signed its headers. Coffer up to 0.4.0, which may
-   * replicate to this node, signs Content-Encoding without the spaces that it sends after commas.
-   */
+  /** The other forms in which a client may have signed its headers. */
   private static List<Headers> variants(Headers sent) {
-    var variants = new ArrayList<Headers>();
-    for (var host : HostHeaderVariants.others(sent.first("host").orElse(""))) {
-      variants.add(sent.with("host", host));
-    }
-    var codings = String.join(",", sent.all("content-encoding"));
-    if (codings.contains(", ")) {
-      variants.add(sent.with("content-encoding", codings.replaceAll(", +", ",")));
-    }
-    return variants;
+    return HostHeaderVariants.others(sent.first("host").orElse("")).stream()
+        .map(host -> sent.with("host", host))
+        .toList();
   }
 
   private static boolean isSigned(List<String> candidates, SignedRequest signed, byte[] key) {

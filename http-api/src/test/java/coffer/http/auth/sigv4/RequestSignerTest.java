@@ -2,16 +2,13 @@ package coffer.http.auth.sigv4;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import coffer.http.error.S3Exception;
 import coffer.http.fakes.Signer;
 import coffer.http.wire.RawTarget;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,17 +56,6 @@ final class RequestSignerTest {
     var signer = new RequestSigner("AKID", "secret", Optional.empty(), "", "s3");
     var headers = signer.sign("GET", "/", "", Map.of("host", "127.0.0.1"), new byte[0], NOW);
     assertAccepted(headers);
-  }
-
-  @Test
-  void codingsAreAcceptedAsEarlierReleasesSignThem() {
-    var signer = new RequestSigner("AKID", "secret", Optional.empty(), "eu-west-1", "s3");
-    var given = Map.of("host", "127.0.0.1", "content-encoding", "gzip,br");
-    var headers = new HashMap<>(signer.sign("GET", "/", "", given, new byte[0], NOW));
-    headers.put("content-encoding", "gzip, br");
-    assertAccepted(headers);
-    headers.put("content-encoding", "gzip, aws-chunked");
-    assertThrows(S3Exception.class, () -> assertAccepted(headers));
   }
 
   private static void assertAccepted(Map<String, String> headers) {
