@@ -95,9 +95,7 @@ final class FiveVotersIT {
   private static Predicate<ClusterStatus> canLose(int nodes) {
     var expected = new Tolerance(0, nodes, nodes);
     return status ->
-        status.canFail() != null
-            && expected.equals(status.canFail().now())
-            && expected.equals(status.canFail().target());
+        expected.equals(status.canFail().now()) && expected.equals(status.canFail().target());
   }
 
   private static String id(StartedServer node) {

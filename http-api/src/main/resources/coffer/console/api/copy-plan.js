@@ -90,7 +90,7 @@ function bucketKey(source, target) {
 function context({headers}, {place}) {
   const pairs = headers.get(CONTEXT);
   if (pairs === null) {
-    return {lost: 'The encryption context, if there is one: the node that answered runs an earlier release, which does not report it.'};
+    return {lost: 'The encryption context, if there is one: the answer lacks its header, which a proxy may have removed.'};
   }
   if (pairs === NO_CONTEXT) {
     return {};

@@ -12,7 +12,7 @@ import {session} from './session.js';
  * @property {string} zone
  * @property {string} url
  * @property {boolean} alive
- * @property {boolean} [slow] alive, but late with its report
+ * @property {boolean} slow alive, but late with its report
  * @property {{cause: string, waiting: number, refused: number} | null} [overload]
  * @property {string} state ACTIVE, JOINING or LEAVING
  * @property {number} missingRuns copies that it lacks; all of them while it is down
@@ -22,9 +22,9 @@ import {session} from './session.js';
  * @property {number} clockAheadSeconds
  * @property {boolean} expiryPaused
  * @property {boolean} sealLost
- * @property {{freeBytes: number, bytes: number}} [disk]
- * @property {Activity[]} [activities]
- * @property {Drive[]} [drives] the data folder first
+ * @property {{freeBytes: number, bytes: number}} disk
+ * @property {Activity[]} activities
+ * @property {Drive[]} drives the data folder first
  */
 
 /**
@@ -64,7 +64,7 @@ import {session} from './session.js';
 /** @typedef {{target: string, events: number, bytes: number, oldestSeconds: number, dropped: number, refusesWrites: boolean}} Backlog */
 
 /**
- * The answer of `/-/status`. Behind a load balancer it may come from an earlier release, without the optional members.
+ * The answer of `/-/status`.
  *
  * @typedef {object} Status
  * @property {string} cluster
@@ -72,10 +72,10 @@ import {session} from './session.js';
  * @property {number} underReplicated blobs that lack a copy
  * @property {Node[]} nodes
  * @property {Group[]} groups
- * @property {Condition[]} [conditions] the worst first
- * @property {{degraded: number | null, unavailable: number | null, lost: number | null}} [blobs] null while unknown
- * @property {Backlog[]} [backlogs]
- * @property {CanFail} [canFail]
+ * @property {Condition[]} conditions the worst first
+ * @property {{degraded: number | null, unavailable: number | null, lost: number | null}} blobs null while unknown
+ * @property {Backlog[]} backlogs
+ * @property {CanFail} canFail
  * @property {{id: string, millis: number}} [lastBackup]
  * @property {Layout | null} [layout]
  */

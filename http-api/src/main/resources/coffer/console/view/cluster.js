@@ -179,7 +179,7 @@ class ClusterView extends View {
 
   /** @param {Status} status */
   blobs({blobs, healthy}) {
-    if (healthy || !blobs) {
+    if (healthy) {
       return nothing;
     }
     const row = (/** @type {string} */ title, /** @type {number | null} */ count, /** @type {string} */ meaning) =>
@@ -224,7 +224,7 @@ class ClusterView extends View {
     const buttons = [maintenanceButton(status, node, allowed, changed), addDriveButton(node, allowed, changed)];
     const [state, style] = stateOf(node);
     const leads = groups.filter(({leader}) => node.id !== 'self' && leader === node.id).map(({name}) => groupTitle(name));
-    const {freeBytes = 0, bytes: size = 0} = node.disk ?? {};
+    const {freeBytes, bytes: size} = node.disk;
     const left = node.missingRuns + node.unmovedRuns;
     return html`<li class="node">
       <div class="actions">
@@ -246,7 +246,7 @@ class ClusterView extends View {
       ${maintenance ? html`<span>In maintenance until ${dateTime(maintenance.until)}</span>` : nothing}
       ${node.overload ? html`<span class="faint">${overloadOf(node)}</span>` : nothing}
       ${lastCheck(node) ? html`<span class="faint">${lastCheck(node)}</span>` : nothing}
-      ${(node.activities ?? []).map((activity) => this.activity(activity, node))}
+      ${node.activities.map((activity) => this.activity(activity, node))}
       ${driveList(node, (drive) => driveButtons({status, node, drive}, allowed, changed))}
       ${buttons.some((button) => button !== nothing) ? html`<div class="actions">${buttons}</div>` : nothing}
     </li>`;

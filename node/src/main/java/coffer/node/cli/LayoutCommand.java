@@ -29,7 +29,7 @@ final class LayoutCommand {
       "auto, off for copies only, or data and parity shards such as 4+2 (default: as it is)";
 
   /** The JSON of {@code show}. */
-  record Shown(@JsonUnwrapped LayoutReport report, @Nullable CanFail canFail) {}
+  record Shown(@JsonUnwrapped LayoutReport report, CanFail canFail) {}
 
   @Command(name = "show", description = "Shows the code, the capacity and each node's share.")
   static final class Show implements Runnable {

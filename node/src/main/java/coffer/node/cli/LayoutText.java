@@ -12,7 +12,6 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Reports about layouts as text for a terminal. */
 final class LayoutText {
@@ -118,8 +117,7 @@ final class LayoutText {
 
   /** What can fail now, beside the target. */
   private static String present(LayoutReport.OfScope scope, ClusterStatus status) {
-    return Stream.ofNullable(status.canFail())
-        .flatMap(all -> all.scopes().stream())
+    return status.canFail().scopes().stream()
         .filter(one -> one.scope().equals(scope.layout().scope()))
         .findAny()
         .map(LayoutText::present)

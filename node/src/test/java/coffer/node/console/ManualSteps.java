@@ -3,8 +3,12 @@ package coffer.node.console;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.ConditionKind;
+import coffer.node.cluster.status.ReportingNodes;
+import coffer.node.cluster.status.Safeguards;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Request;
 import com.microsoft.playwright.Route;
@@ -58,18 +62,11 @@ record ManualSteps(ConsoleBrowser browser, Path site) {
                 kind ->
                     Map.of("name", kind, "severity", "WARNING", "summary", "Bad.", "next", "Act."))
             .toList();
+    var reports = new ReportingNodes(List.of("a", "b", "c")).reports();
+    var json = new ObjectMapper();
+    ObjectNode tree = json.valueToTree(ClusterStatus.of("c1", reports, Safeguards.ofCluster(0)));
     var status =
-        new ObjectMapper()
-            .writeValueAsString(
-                Map.of(
-                    "healthy",
-                    false,
-                    "nodes",
-                    List.of(),
-                    "groups",
-                    List.of(),
-                    "conditions",
-                    conditions));
+        tree.put("healthy", false).set("conditions", json.valueToTree(conditions)).toString();
     var page = browser.page();
     page.route("**/-/status", route -> route.fulfill(new Route.FulfillOptions().setBody(status)));
     try {

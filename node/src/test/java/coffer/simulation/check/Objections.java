@@ -19,7 +19,7 @@ public final class Objections {
         .filter(condition -> condition.severity() != Condition.Severity.INFO)
         .forEach(condition -> found.add(condition.name() + ": " + condition.summary()));
     var canFail = status.canFail();
-    if (canFail == null || canFail.now() == null || canFail.limit() != null) {
+    if (canFail.now() == null || canFail.limit() != null) {
       found.add("the fault tolerance is below its target: " + canFail);
     }
     return found;

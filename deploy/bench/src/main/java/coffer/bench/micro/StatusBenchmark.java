@@ -6,11 +6,13 @@ import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.DiskRoom;
 import coffer.node.cluster.status.DriveReport;
 import coffer.node.cluster.status.Findings;
+import coffer.node.cluster.status.LevelStatus;
 import coffer.node.cluster.status.NodeStatus;
 import coffer.node.cluster.status.Progress;
 import coffer.node.cluster.status.Reports;
 import coffer.node.cluster.status.Safeguards;
 import coffer.node.peer.Member;
+import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.Layout;
 import coffer.node.peer.placement.Scope;
@@ -114,7 +116,7 @@ public class StatusBenchmark {
             false,
             false,
             false,
-            Progress.UNREPORTED,
+            Progress.ofDisk(false, false),
             false,
             false,
             List.of(),
@@ -143,7 +145,7 @@ public class StatusBenchmark {
         new DiskRoom(DRIVE_BYTES, DRIVE_BYTES),
         findings,
         Background.NONE,
-        null,
+        new LevelStatus(FeatureLevel.OWN.number(), FeatureLevel.OWN.number(), List.of(), List.of()),
         drives,
         List.of(),
         null,

@@ -11,7 +11,7 @@ function waiting({events, bytes: size, oldestSeconds}) {
 }
 
 /** @param {import('../../api/status.js').Status} status */
-export function backlogPanel({backlogs = []}) {
+export function backlogPanel({backlogs}) {
   return backlogs.length === 0
     ? nothing
     : html`<section class="panel" aria-label="Events">

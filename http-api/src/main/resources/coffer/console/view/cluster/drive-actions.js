@@ -48,7 +48,7 @@ export function driveButtons(subject, allowed, changed) {
 
 /** @param {Node} node @param {Set<string>} allowed @param {() => void} changed */
 export function addDriveButton(node, allowed, changed) {
-  return node.alive && node.drives?.length && allowed.has('AddDrive')
+  return node.alive && node.drives.length && allowed.has('AddDrive')
     ? html`<button aria-label="Add drive to ${nameOf(node)}" @click=${() => add(node).then(changed)}>Add drive</button>`
     : nothing;
 }
@@ -65,13 +65,13 @@ function named({node, drive}) {
 
 /** The other drives of the node that take new data. @param {Subject} subject */
 function others({node, drive}) {
-  return (node.drives ?? []).filter(({id, outOfService, leaving}) => id !== drive.id && !outOfService && !leaving).length;
+  return node.drives.filter(({id, outOfService, leaving}) => id !== drive.id && !outOfService && !leaving).length;
 }
 
 /** A warning if a standalone node is left with fewer drives than its code has shards. @param {Subject} subject */
 function narrowing({status, node, drive}) {
   const code = status.layout?.scopes[0]?.code;
-  const left = (node.drives ?? []).filter(({id, leaving}) => id !== drive.id && !leaving).length;
+  const left = node.drives.filter(({id, leaving}) => id !== drive.id && !leaving).length;
   return status.nodes.length === 1 && code && !drive.leaving && left < shardsOf(code).width
     ? warningBox(
         `That leaves ${counted(left, 'drive')}, too few for the code ${code}, so all large objects have to be rewritten in a

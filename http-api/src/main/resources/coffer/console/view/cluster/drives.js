@@ -11,7 +11,7 @@ const STYLES = {serving: 'good', full: 'warning', draining: 'warning'};
 
 /** @param {import('../../api/status.js').Node} node @param {(drive: Drive) => unknown} buttons */
 export function driveList(node, buttons) {
-  const {drives = []} = node;
+  const {drives} = node;
   return drives.length < 2
     ? nothing
     : html`<ul class="plain drives" aria-label="Drives of ${nameOf(node)}">

@@ -44,11 +44,7 @@ export function groupTitle(name) {
 }
 
 /** The conditions of the store, with nodes named as on this page. @param {Status} status @returns {Condition[]} */
-export function conditionsOf({conditions, healthy, nodes}) {
-  if (conditions === undefined) {
-    const summary = 'The store is not healthy, and the node that answered runs an earlier release that does not say why.';
-    return healthy ? [] : [{name: 'NODES_OUTDATED', severity: 'UNKNOWN', count: 1, summary, next: 'Upgrade all nodes.'}];
-  }
+export function conditionsOf({conditions, nodes}) {
   const renamed = (/** @type {string} */ sentence) =>
     nodes.reduce((text, node) => {
       const place = `${node.zone}/${node.id.slice(0, 8)}`;

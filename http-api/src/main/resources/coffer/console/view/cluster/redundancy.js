@@ -46,9 +46,6 @@ function space(free) {
 
 /** @param {Status} status */
 export function redundancyPanel({canFail, layout, nodes, lastBackup}) {
-  if (!canFail) {
-    return nothing;
-  }
   const {now, target, limit} = canFail;
   const [region, ...zones] = canFail.scopes;
   const placed = (/** @type {string} */ name) => layout?.scopes.find(({scope}) => scope === name);

@@ -124,11 +124,10 @@ public record DecommissionRoutes(
     return new Progress(rest.unplanned(), left, rest.lost(), rest.stranded(), objections);
   }
 
-  /** With nodes of earlier releases this may be unknown; then the remainder alone decides. */
+  /** This is unknown while the blobs are being counted; then the remainder alone decides. */
   private static List<String> objectionsToStop(ClusterStatus status, String nodeId) {
     boolean known =
-        status.canFail() != null
-            && status.canFail().now() != null
+        status.canFail().now() != null
             && status.nodes().stream().anyMatch(node -> node.id().equals(nodeId));
     return known ? new StopCheck(status, true).node(nodeId) : List.of();
   }

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The count of a group's blobs that are not as they should be; exchanged as JSON. It is all that
@@ -22,9 +21,9 @@ import org.jspecify.annotations.Nullable;
  *     serve since it does not answer
  * @param estimated whether the count is still running: the readable blobs are extrapolated, and of
  *     the others there are at least so many
- * @param margin of the readable blobs in {@code states}; absent from earlier versions
+ * @param margin of the readable blobs in {@code states}
  * @param onReadOnlyDrives those of the blobs at risk that are readable only with drives that take
- *     no writes; 0 from earlier versions
+ *     no writes
  */
 public record Census(
     String group,
@@ -33,7 +32,7 @@ public record Census(
     Map<Holding.State, Long> states,
     Map<String, Long> lacking,
     boolean estimated,
-    @Nullable Margin margin,
+    Margin margin,
     long onReadOnlyDrives) {
 
   /**
@@ -73,7 +72,7 @@ public record Census(
 
     /**
      * What decides the slots of a scope's blobs besides the members, as one line: the layout and
-     * the nodes that are out. Empty without either, as on nodes of earlier releases.
+     * the nodes that are out. Empty without either.
      */
     public static String placement(ClusterMap map, Scope scope) {
       var layout =

@@ -137,7 +137,8 @@ final class ProgressWatch {
   boolean hasLatestKeyChange(NodeStatus report) {
     return latestKeyChange()
         .map(KeyChange::index)
-        .equals(Optional.ofNullable(Progress.of(report).keyChange()).map(KeyChange::index));
+        .equals(
+            Optional.ofNullable(report.findings().progress().keyChange()).map(KeyChange::index));
   }
 
   /** The body of a status question, for a node that can be called but cannot call. */
@@ -152,7 +153,7 @@ final class ProgressWatch {
   }
 
   void onAnswer(NodeStatus report, long askedNanos) {
-    var change = Progress.of(report).keyChange();
+    var change = report.findings().progress().keyChange();
     if (change != null && sharesHistory(report.id())) {
       keys.learn(change, askedNanos);
     }

@@ -6,8 +6,7 @@ import java.util.List;
  * The background work of a node; part of its {@link NodeStatus}.
  *
  * @param scrubBehind whether a scrub has missed its period, or will
- * @param violatedInvariants the names of those that have stopped some of its work; absent from
- *     earlier versions
+ * @param violatedInvariants the names of those that have stopped some of its work
  */
 public record Background(
     List<Activity> activities, boolean scrubBehind, List<String> violatedInvariants) {
@@ -15,7 +14,7 @@ public record Background(
 
   public Background {
     activities = List.copyOf(activities);
-    violatedInvariants = violatedInvariants == null ? List.of() : List.copyOf(violatedInvariants);
+    violatedInvariants = List.copyOf(violatedInvariants);
   }
 
   /** The work of a node that has found no invariant violated. */

@@ -108,11 +108,11 @@ final class BlobHealth {
     boolean missed =
         scope.among(reports.members()).stream().anyMatch(node -> missingOn(node) > counted(node))
             || mayHaveShortWrites(scope);
-    var margin = Optional.of(missed ? Margin.atMost(1) : Margin.UNLIMITED);
-    for (var census : censusesIn(scope).filter(counted -> counted.incomplete() > 0).toList()) {
-      margin = margin.flatMap(sofar -> Optional.ofNullable(census.margin()).map(sofar::and));
-    }
-    return margin;
+    return Optional.of(
+        censusesIn(scope)
+            .filter(counted -> counted.incomplete() > 0)
+            .map(Census::margin)
+            .reduce(missed ? Margin.atMost(1) : Margin.UNLIMITED, Margin::and));
   }
 
   /**
@@ -164,10 +164,7 @@ final class BlobHealth {
 
   /** The pieces that a node lacks, or cannot serve since it is down; as far as known. */
   long missingOn(Member node) {
-    var own = reports.of(node);
-    return reports.findings(node).isPresent()
-        ? own.orElseThrow().missingRuns()
-        : Math.max(counted(node), own.map(NodeStatus::missingRuns).orElse(0L));
+    return reports.of(node).map(NodeStatus::missingRuns).orElseGet(() -> counted(node));
   }
 
   /** The blobs that lack a piece where they should have one; at least so many while uncounted. */

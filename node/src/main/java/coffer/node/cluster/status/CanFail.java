@@ -35,18 +35,13 @@ public record CanFail(
    *
    * @param nodes by id
    * @param drives by the id of their node and their own, joined by a slash
-   * @param unreached by id, the nodes that seem down to the answering node but may be running;
-   *     absent from earlier versions
+   * @param unreached by id, the nodes that seem down to the answering node but may be running
    */
   public record Vital(
       Map<String, String> zones,
       Map<String, String> nodes,
       Map<String, String> drives,
       Map<String, String> unreached) {
-    public Vital {
-      unreached = unreached == null ? Map.of() : unreached;
-    }
-
     static String key(String nodeId, DriveReport drive) {
       return nodeId + "/" + drive.id();
     }

@@ -91,11 +91,7 @@ public final class CensusDuties {
     var placement = Census.Basis.placement(reports.map(), scope);
     return scope.among(
         reports.whose(
-            own ->
-                !placement.equals(
-                    Optional.ofNullable(own.findings())
-                        .map(found -> found.placements().get(scope.id()))
-                        .orElse(""))));
+            own -> !placement.equals(own.findings().placements().getOrDefault(scope.id(), ""))));
   }
 
   static Census.Basis basis(Scope scope, Reports reports) {

@@ -27,14 +27,12 @@ import org.jspecify.annotations.Nullable;
  * @param healthy whether no condition is above INFO
  * @param underReplicated number of blobs with too few replicas, also for nodes that are down or
  *     full; at least so many while {@code blobs} is unknown
- * @param conditions the worst first; absent from earlier versions
- * @param blobs absent from earlier versions
- * @param featureLevel absent from earlier versions
- * @param layout absent from earlier versions
- * @param backlogs of the targets that have had events lately; absent from earlier versions
- * @param canFail absent from earlier versions
- * @param erasure absent until key material is first deleted, and from earlier versions
- * @param lastBackup absent until a backup has saved everything, and from earlier versions
+ * @param conditions the worst first
+ * @param featureLevel absent if no node has reported
+ * @param layout absent until {@link #with(LayoutStatus)} adds it
+ * @param backlogs of the targets that have had events lately
+ * @param erasure absent until key material is first deleted
+ * @param lastBackup absent until a backup has saved everything
  */
 public record ClusterStatus(
     String cluster,
@@ -47,7 +45,7 @@ public record ClusterStatus(
     @Nullable LevelStatus featureLevel,
     @Nullable LayoutStatus layout,
     List<TargetBacklog> backlogs,
-    @Nullable CanFail canFail,
+    CanFail canFail,
     Erasures.@Nullable Status erasure,
     @Nullable LastBackup lastBackup) {
 
@@ -60,7 +58,6 @@ public record ClusterStatus(
    * @param expiryPaused whether nothing expires, since its clock is not trusted
    * @param sealLost see {@link NodeStatus}
    * @param disk zeros if it is unknown
-   * @param activities absent from earlier versions
    * @param drives the data folder first; empty if they are unknown
    * @param slow whether it is alive but has not answered in time, so that the rest is older
    * @param overload absent unless it is overloaded
@@ -87,17 +84,16 @@ public record ClusterStatus(
     public static final String STANDALONE = "self";
 
     public Node {
-      activities = activities == null ? List.of() : List.copyOf(activities);
-      drives = drives == null ? List.of() : List.copyOf(drives);
+      activities = List.copyOf(activities);
+      drives = List.copyOf(drives);
     }
   }
 
   public ClusterStatus {
     nodes = List.copyOf(nodes);
     groups = List.copyOf(groups);
-    conditions = conditions == null ? List.of() : List.copyOf(conditions);
-    blobs = blobs == null ? BlobCounts.UNKNOWN : blobs;
-    backlogs = backlogs == null ? List.of() : List.copyOf(backlogs);
+    conditions = List.copyOf(conditions);
+    backlogs = List.copyOf(backlogs);
   }
 
   /**

@@ -245,8 +245,7 @@ public enum ConditionKind {
   MESSAGES_DROPPED(
       Severity.INFO,
       "Their owners should read the queues, or remove the rules. Then run \"coffer target"
-          + " acknowledge\"."),
-  NODES_OUTDATED(Severity.INFO, "Upgrade them one at a time.");
+          + " acknowledge\".");
 
   private final Severity severity;
   private final String next;

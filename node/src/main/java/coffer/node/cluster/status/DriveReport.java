@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  *     machine; null if unknown
  * @param outOfInodes whether that is why it is full
  * @param piecesOfOneBlob the most pieces of one blob that it is known to hold; at least 1
- * @param machine the same text for all nodes under one running kernel; null from earlier releases,
- *     and in simulated zones
+ * @param machine the same text for all nodes under one running kernel; null from release 0.5.0, and
+ *     in simulated zones
  */
 public record DriveReport(
     String id,

@@ -12,7 +12,6 @@ import java.util.Map;
  * @param diskFull whether it refuses new objects for lack of room
  * @param diskLow whether it soon will
  * @param logStopped whether a log takes no more writes until a restart
- * @param progress absent from earlier versions
  * @param indexDamaged whether it has damaged rows that no other replica can replace
  * @param indexRepairing whether damaged rows are being replaced
  * @param emptyGroups those of its groups that have no bucket
@@ -20,13 +19,13 @@ import java.util.Map;
  * @param sweepPaused whether these are too many to be plausible
  * @param lifecycleDayMillis the length of a day in lifecycle rules
  * @param censuses of the groups whose blobs it counts
- * @param certificate of the operator's own; absent from earlier versions
+ * @param certificate of the operator's own
  * @param placements by the id of each of its scopes, what it places blobs by; see {@link
  *     Census.Basis#placement()}
  * @param drivesAbsent number of its drives that may have pieces, and cannot be read
  * @param shortScopes ids of the scopes in which new blobs may lack pieces that nobody has counted
- *     yet; absent from earlier versions
- * @param strict the setting; absent from earlier versions
+ *     yet; release 0.5.0 sends none
+ * @param strict the setting
  */
 public record Findings(
     long damagedCopies,
@@ -47,11 +46,9 @@ public record Findings(
     List<String> shortScopes,
     boolean strict) {
   public Findings {
-    progress = progress == null ? Progress.UNREPORTED : progress;
     emptyGroups = List.copyOf(emptyGroups);
     censuses = List.copyOf(censuses);
-    certificate = certificate == null ? CertificateState.SOUND : certificate;
-    placements = placements == null ? Map.of() : Map.copyOf(placements);
+    placements = Map.copyOf(placements);
     shortScopes = shortScopes == null ? List.of() : List.copyOf(shortScopes);
   }
 }

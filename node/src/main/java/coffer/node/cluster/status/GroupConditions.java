@@ -45,7 +45,7 @@ final class GroupConditions {
                 ConditionKind.REPLICAS_BEHIND,
                 reports.whose(
                     status ->
-                        !Progress.of(status).groupsBehind().isEmpty()
+                        !status.findings().progress().groupsBehind().isEmpty()
                             || (!reports.recency().late().contains(status.id())
                                 && status.groups().stream().anyMatch(own -> lags(own, groups)))),
                 "The index is seconds, or more than "

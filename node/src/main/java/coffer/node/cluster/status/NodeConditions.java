@@ -48,11 +48,7 @@ final class NodeConditions {
             about(
                 ConditionKind.ZONE_SPLIT,
                 joining.isEmpty() ? apart : List.of(),
-                "Not all running nodes of the zone have formed a cluster with %s."),
-            about(
-                ConditionKind.NODES_OUTDATED,
-                reports.whose(status -> status.findings() == null),
-                "An earlier release runs on %s: whether its disk is full or damaged is unknown."))
+                "Not all running nodes of the zone have formed a cluster with %s."))
         .flatMap(part -> part);
   }
 
@@ -197,10 +193,10 @@ final class NodeConditions {
         .flatMap(part -> part);
   }
 
-  /** Nodes of earlier releases count as lenient, and those without a report as neither. */
+  /** Nodes without a report count as neither strict nor lenient. */
   private static Stream<Condition> strictness(Reports reports) {
     var strict = reports.finding(Findings::strict);
-    var others = reports.whose(_ -> true).stream().filter(node -> !strict.contains(node)).toList();
+    var others = reports.finding(found -> !found.strict());
     return others.isEmpty()
         ? about(
             ConditionKind.STRICT_MODE, strict, "Requests that AWS would refuse are refused on %s.")

@@ -12,19 +12,14 @@ import org.jspecify.annotations.Nullable;
  * @param unmovedRuns while it is leaving: number of blobs that other nodes still lack
  * @param compared whether it has compared all its blobs with the index since its start
  * @param scrubbedAt start of the last completed scrub, in ms since 1970; 0 for none
- * @param clock absent from earlier versions
  * @param zoneMembers number of nodes that are up in its zone's Pekko cluster; 0 while it is still
- *     joining; absent from earlier versions
+ *     joining; absent from a standalone node
  * @param sealLost whether it could not start again now, since the key outside that seals its root
  *     key does not answer
- * @param disk absent from earlier versions
- * @param findings absent from earlier versions
- * @param background absent from earlier versions
- * @param level absent from earlier versions
- * @param drives the data folder first; absent from earlier versions
- * @param unheard ids of the nodes of which it has no present sign; absent from earlier versions
- * @param overload absent unless it is overloaded, and from earlier versions
- * @param peerView absent from a standalone node, and from earlier versions
+ * @param drives the data folder first
+ * @param unheard ids of the nodes of which it has no present sign
+ * @param overload absent unless it is overloaded
+ * @param peerView absent from a standalone node
  */
 public record NodeStatus(
     String id,
@@ -38,11 +33,11 @@ public record NodeStatus(
     @Nullable Integer zoneMembers,
     boolean sealLost,
     DiskRoom disk,
-    @Nullable Findings findings,
+    Findings findings,
     Background background,
-    @Nullable LevelStatus level,
-    @Nullable List<DriveReport> drives,
-    @Nullable List<String> unheard,
+    LevelStatus level,
+    List<DriveReport> drives,
+    List<String> unheard,
     @Nullable OverloadReport overload,
     @Nullable PeerView peerView) {
 
@@ -54,8 +49,8 @@ public record NodeStatus(
    * @param voters ids of nodes; the Raft peer id for a replica that is lost, diverged or rolled
    *     back
    * @param listeners ids of nodes
-   * @param diverged ids of nodes that have applied other entries; absent from earlier versions
-   * @param rolledBack ids of nodes that have yet to regain entries; absent from earlier versions
+   * @param diverged ids of nodes that have applied other entries
+   * @param rolledBack ids of nodes that have yet to regain entries
    */
   public record Group(
       String name,
@@ -68,8 +63,8 @@ public record NodeStatus(
     public Group {
       voters = List.copyOf(voters);
       listeners = List.copyOf(listeners);
-      diverged = diverged == null ? List.of() : List.copyOf(diverged);
-      rolledBack = rolledBack == null ? List.of() : List.copyOf(rolledBack);
+      diverged = List.copyOf(diverged);
+      rolledBack = List.copyOf(rolledBack);
     }
 
     /** A group whose replicas are all sound. */
@@ -84,10 +79,7 @@ public record NodeStatus(
   }
 
   public NodeStatus {
-    clock = clock == null ? ClockReading.NONE : clock;
     groups = List.copyOf(groups);
-    disk = disk == null ? DiskRoom.NONE : disk;
-    background = background == null ? Background.NONE : background;
   }
 
   NodeStatus with(List<Group> otherGroups) {
@@ -114,7 +106,7 @@ public record NodeStatus(
 
   /** Whether it says that it has a present sign of that node. */
   boolean hears(String nodeId) {
-    return unheard != null && !unheard.contains(nodeId);
+    return !unheard.contains(nodeId);
   }
 
   /** Whether that node leads one of the groups in which this one votes, as far as it knows. */

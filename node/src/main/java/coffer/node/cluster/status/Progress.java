@@ -22,9 +22,6 @@ public record Progress(
     @Nullable List<String> unlinked,
     @Nullable KeyChange keyChange) {
 
-  /** Stands in for the report of an earlier release. */
-  public static final Progress UNREPORTED = ofDisk(false, false);
-
   public Progress {
     groupsBehind = List.copyOf(groupsBehind);
   }
@@ -32,11 +29,6 @@ public record Progress(
   /** The progress of a node that has no peers to compare itself with. */
   public static Progress ofDisk(boolean stalled, boolean failing) {
     return new Progress(stalled, failing, false, List.of(), null, null);
-  }
-
-  public static Progress of(NodeStatus report) {
-    var findings = report.findings();
-    return findings == null ? UNREPORTED : findings.progress();
   }
 
   /** Whether the node's replica of the group can help to commit an entry. */

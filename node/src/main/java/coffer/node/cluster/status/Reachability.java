@@ -54,7 +54,7 @@ public final class Reachability {
 
   private static final int QUESTIONS_MAX = 3;
 
-  /** The query that has the node probe its links first. Earlier releases ignore it. */
+  /** The query that has the node probe its links first. */
   public static final String PROBE_FIRST = "?probe";
 
   private final Members members;

@@ -5,7 +5,6 @@ import coffer.node.runtime.clock.ClockReading;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The numbers in a report that change while nothing is wrong: clocks, positions in the logs, and
@@ -17,7 +16,7 @@ final class ReportFigures {
   /** Returns the report with each figure replaced, one after the other. */
   static NodeStatus replace(NodeStatus report, LongUnaryOperator figure) {
     var clock = report.clock();
-    var findings = report.findings();
+
     return new NodeStatus(
         report.id(),
         report.missingRuns(),
@@ -34,7 +33,7 @@ final class ReportFigures {
         report.zoneMembers(),
         report.sealLost(),
         new DiskRoom(figure.applyAsLong(report.disk().freeBytes()), report.disk().bytes()),
-        findings == null ? null : findings(findings, figure),
+        findings(report.findings(), figure),
         report.background(),
         report.level(),
         drives(report.drives(), figure),
@@ -90,11 +89,8 @@ final class ReportFigures {
         found.strict());
   }
 
-  private static @Nullable List<DriveReport> drives(
-      @Nullable List<DriveReport> drives, LongUnaryOperator figure) {
-    if (drives == null) {
-      return null;
-    }
+  private static List<DriveReport> drives(List<DriveReport> drives, LongUnaryOperator figure) {
+
     var replaced = new ArrayList<DriveReport>();
     for (var drive : drives) {
       replaced.add(

@@ -3,7 +3,6 @@ package coffer.node.cluster.status;
 import coffer.node.cluster.status.NodeStatus.Group;
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.ClusterMap;
-import coffer.node.peer.placement.Code;
 import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.Scope;
 import java.util.Comparator;
@@ -79,28 +78,22 @@ public record Reports(
     return Optional.ofNullable(byNode.get(member.nodeId()));
   }
 
-  /** Empty if the node does not answer, or runs an earlier release. */
+  /** Empty if the node does not answer. */
   Optional<Findings> findings(Member member) {
     return of(member).map(NodeStatus::findings);
   }
 
-  /** Empty if the node does not answer, or runs an earlier release. */
+  /** Empty if the node does not answer. */
   List<DriveReport> drives(String nodeId) {
     return Optional.ofNullable(byNode.get(nodeId)).map(NodeStatus::drives).orElse(List.of());
   }
 
-  /**
-   * How many pieces of a blob can be on those drives of a node that match; any number if it has not
-   * told.
-   */
+  /** How many pieces of a blob can be on those drives of a node that match. */
   int drives(String nodeId, Predicate<DriveReport> matches) {
-    var drives = drives(nodeId);
-    return drives.isEmpty() && answers(nodeId)
-        ? Code.WIDTH_MAX
-        : (int) drives.stream().filter(matches).count();
+    return (int) drives(nodeId).stream().filter(matches).count();
   }
 
-  /** Empty if the node does not answer, is standalone, or runs an earlier release. */
+  /** Empty if the node does not answer, or is standalone. */
   Optional<PeerView> peerView(Member member) {
     return of(member).map(NodeStatus::peerView);
   }
@@ -115,21 +108,19 @@ public record Reports(
     return members().stream().filter(member -> of(member).filter(matches).isPresent()).toList();
   }
 
-  /** The nodes whose findings are known, and match. */
+  /** The nodes that answer, and whose findings match. */
   List<Member> finding(Predicate<Findings> matches) {
-    return members().stream()
-        .filter(member -> findings(member).filter(matches).isPresent())
-        .toList();
+    return whose(status -> matches.test(status.findings()));
   }
 
   long sum(ToLongFunction<Findings> field) {
     return members().stream().flatMap(member -> findings(member).stream()).mapToLong(field).sum();
   }
 
-  /** The feature level by the node that knows most; empty if only earlier releases answer. */
+  /** The feature level by the node that knows most; empty if no node answers. */
   Optional<LevelStatus> level() {
     return byNode.values().stream()
-        .flatMap(status -> Optional.ofNullable(status.level()).stream())
+        .map(NodeStatus::level)
         .max(
             Comparator.comparingInt(LevelStatus::cluster)
                 .thenComparingInt(LevelStatus::release)
@@ -165,7 +156,7 @@ public record Reports(
    */
   public List<Group> ledVoters(String group) {
     return byNode.values().stream()
-        .filter(status -> !isSlow(status.id()) && !Progress.of(status).diskStalled())
+        .filter(status -> !isSlow(status.id()) && !status.findings().progress().diskStalled())
         .flatMap(
             status ->
                 replica(status.id(), group)

@@ -36,7 +36,7 @@ public record SettingDigests(String keyId, Map<String, String> byName) {
     return HexFormat.of().formatHex(code, 0, DIGEST_BYTES);
   }
 
-  /** Nodes that are still starting, and those of earlier releases, are not compared. */
+  /** Nodes that are still starting are not compared. */
   static Stream<Condition> conditions(Reports reports) {
     var byKey = new HashMap<String, Map<Member, SettingDigests>>();
     var names = new TreeSet<String>();

@@ -57,9 +57,7 @@ final class StatusText {
       var began = Instant.ofEpochSecond(status.lastBackup().millis() / 1000);
       text.append("  last complete backup: ").append(began).append('\n');
     }
-    if (status.canFail() != null) {
-      text.append(status.canFail().text());
-    }
+    text.append(status.canFail().text());
     for (var condition : status.conditions()) {
       text.append("%-7s %s: ".formatted(condition.severity(), condition.name()));
       text.append(condition.summary()).append('\n');
@@ -103,10 +101,6 @@ final class StatusText {
     var line = "  blobs with too few copies or shards: ";
     var blobs = status.blobs();
     long under = status.underReplicated() - Objects.requireNonNullElse(blobs.moving(), 0L);
-    if (blobs.equals(BlobCounts.UNKNOWN) && status.conditions().isEmpty()) {
-      // The node runs an earlier release.
-      return line + under + "\n";
-    }
     var total = blobs.lost() != null ? "" + under : under == 0 ? "unknown" : under + " or more";
     return line
         + total

@@ -95,7 +95,7 @@ public record StopCheck(ClusterStatus status, boolean directoryBuckets) {
   /** The other nodes on a drive's file system, unless any drive may fail in spite of them. */
   private List<String> sharingFileSystem(Node node, DriveReport drive) {
     var shared = drive.commonFileSystem();
-    var now = Optional.ofNullable(status.canFail()).map(CanFail::now).orElse(Tolerance.NONE);
+    var now = Objects.requireNonNullElse(status.canFail().now(), Tolerance.NONE);
     if (shared == null || !drive.inService() || now.drives() > 0) {
       return List.of();
     }
@@ -110,12 +110,8 @@ public record StopCheck(ClusterStatus status, boolean directoryBuckets) {
 
   private List<String> objections(
       List<Node> stopped, String zone, Function<CanFail.Vital, @Nullable String> need) {
-    var figures = status.canFail();
-    if (figures == null) {
-      return List.of("the node that was asked runs an earlier release, and cannot tell");
-    }
     var objections = new ArrayList<>(unreached(stopped));
-    for (var scope : figures.scopes()) {
+    for (var scope : status.canFail().scopes()) {
       boolean isRegion = scope.scope().equals(new Scope.Region().id());
       if (isRegion
           || (directoryBuckets
@@ -146,13 +142,8 @@ public record StopCheck(ClusterStatus status, boolean directoryBuckets) {
 
   /** Stopping a node that is down changes nothing, unless it only seems to be down. */
   private List<String> unreached(List<Node> nodes) {
-    var figures = status.canFail();
-    return figures == null
-        ? List.of()
-        : nodes.stream()
-            .map(node -> figures.scopes().getFirst().vital().unreached().get(node.id()))
-            .filter(Objects::nonNull)
-            .toList();
+    var unreached = status.canFail().scopes().getFirst().vital().unreached();
+    return nodes.stream().map(node -> unreached.get(node.id())).filter(Objects::nonNull).toList();
   }
 
   private Node find(String name) {

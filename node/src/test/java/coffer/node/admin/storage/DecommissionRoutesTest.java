@@ -8,10 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.admin.AdminException;
 import coffer.node.admin.storage.DecommissionRoutes.Progress;
 import coffer.node.cluster.status.BlobCounts;
+import coffer.node.cluster.status.CanFail;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.Condition;
 import coffer.node.cluster.status.DiskRoom;
 import coffer.node.cluster.status.LayoutStatus;
+import coffer.node.cluster.status.Tolerance;
 import coffer.node.peer.Member;
 import java.util.List;
 import java.util.Objects;
@@ -101,7 +103,7 @@ class DecommissionRoutesTest {
             null,
             null,
             List.of(),
-            null,
+            new CanFail(null, Tolerance.NONE, null, List.of()),
             null,
             null),
         "leaving");
@@ -128,7 +130,7 @@ class DecommissionRoutesTest {
             null,
             layout,
             List.of(),
-            null,
+            new CanFail(null, Tolerance.NONE, null, List.of()),
             null,
             null),
         "leaving");

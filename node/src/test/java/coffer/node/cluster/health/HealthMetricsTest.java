@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import coffer.node.cluster.status.BlobCounts;
+import coffer.node.cluster.status.CanFail;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.Condition;
+import coffer.node.cluster.status.Tolerance;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -25,7 +27,7 @@ final class HealthMetricsTest {
         null,
         null,
         List.of(),
-        null,
+        new CanFail(null, Tolerance.NONE, null, List.of()),
         null,
         null);
   }

@@ -35,7 +35,7 @@ final class BusyClusterTest {
     assertEquals(new BlobCounts(0L, 0L, 0L, 0L, 0L), status.blobs());
     assertTrue(status.nodes().getLast().alive() && status.nodes().getLast().slow());
     assertTrue(StatusPage.text(status).contains(" slow "));
-    assertEquals(Tolerance.NONE, Objects.requireNonNull(status.canFail()).now());
+    assertEquals(Tolerance.NONE, status.canFail().now());
   }
 
   @Test
@@ -112,7 +112,7 @@ final class BusyClusterTest {
     assertEquals(
         List.of("BLOBS_MISPLACED"), status.conditions().stream().map(Condition::name).toList());
     assertEquals(0L, status.blobs().lost());
-    assertNull(Objects.requireNonNull(status.canFail()).now());
+    assertNull(status.canFail().now());
     nanos += RecentReports.WHOLE_HOLDS.toNanos();
     assertEquals(BlobCounts.UNKNOWN, status(recent).blobs());
   }

@@ -25,7 +25,6 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -170,7 +169,7 @@ final class CanFailTest {
   }
 
   private static CanFail figureOf(ReportingNodes nodes) {
-    return Objects.requireNonNull(nodes.status().canFail());
+    return nodes.status().canFail();
   }
 
   /** Tries all 4,096 sets of broken links between three nodes: each direction of each port. */
@@ -292,14 +291,6 @@ final class CanFailTest {
     cluster.node("c").drives = drives;
     assertEquals(Tolerance.NONE, figure().now());
     assertEquals("the index has no voter to spare", figure().limit());
-  }
-
-  @Test
-  void countOfAnEarlierReleaseTellsNothing() {
-    cluster.node("c").missing = 3;
-    cluster.margin = null;
-    cluster.counted(1, 0, 0, Map.of("c", 3L));
-    assertNull(figure().now());
   }
 
   @Test

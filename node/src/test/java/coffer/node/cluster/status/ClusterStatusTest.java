@@ -6,8 +6,8 @@ import coffer.node.peer.Member;
 import coffer.node.runtime.clock.ClockReading;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 final class ClusterStatusTest {
@@ -17,7 +17,7 @@ final class ClusterStatusTest {
    * @param up the number of members that are up, as each node reports it; null from one of the
    *     first release
    */
-  private static ClusterStatus zone(@Nullable Integer... up) {
+  private static ClusterStatus zone(int... up) {
     var members =
         IntStream.range(0, up.length)
             .mapToObj(
@@ -31,6 +31,7 @@ final class ClusterStatusTest {
                         Member.State.ACTIVE,
                         "http://127.0.0.1:" + (9000 + node)))
             .toList();
+    var sound = Objects.requireNonNull(new ReportingNodes().reports().byNode().get("a"));
     var reports = new HashMap<String, NodeStatus>();
     for (int node = 0; node < up.length; node++) {
       var id = "n" + node;
@@ -48,11 +49,11 @@ final class ClusterStatusTest {
               up[node],
               false,
               DiskRoom.NONE,
-              null,
+              sound.findings(),
               Background.NONE,
-              null,
-              null,
-              null,
+              sound.level(),
+              sound.drives(),
+              List.of(),
               null,
               null));
     }
@@ -73,11 +74,5 @@ final class ClusterStatusTest {
   @Test
   void zoneWithTwoPekkoClustersIsNotHealthy() {
     assertEquals(false, zone(2, 2, 1).healthy());
-  }
-
-  @Test
-  void nodesOfTheFirstReleaseAreTakenAsJoined() {
-    assertEquals(true, zone(null, 3, 3).healthy());
-    assertEquals(List.of("ACTIVE", "ACTIVE", "ACTIVE"), states(zone(null, 3, 3)));
   }
 }

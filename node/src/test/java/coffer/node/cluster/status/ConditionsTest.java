@@ -78,12 +78,6 @@ final class ConditionsTest {
   }
 
   @Test
-  void findingsOfAnEarlierReleaseHaveNoCertificate() {
-    var json = "{\"emptyGroups\":[],\"censuses\":[]}".getBytes(StandardCharsets.UTF_8);
-    assertEquals(CertificateState.SOUND, StatusPage.parse(json, Findings.class).certificate());
-  }
-
-  @Test
   void blobsAreUnknownUntilCountedWithoutTheDeadNode() {
     cluster.counted(0, 0, 0, Map.of());
     cluster.node("c").down = true;
@@ -163,7 +157,7 @@ final class ConditionsTest {
 
   @Test
   void replicaThatIsBehindDoesNotCount() {
-    cluster.node("a").earlierRelease = true;
+    cluster.node("a").indexRepairing = true;
     cluster.node("b").applied = 3;
     cluster.node("b").compared = false;
     assertEquals(List.of("c"), counters());
@@ -174,12 +168,10 @@ final class ConditionsTest {
 
   @Test
   void notesDoNotHoldUpAnUpgrade() {
-    cluster.node("a").earlierRelease = true;
+
     cluster.node("b").day = Duration.ofSeconds(10);
     cluster.node("c").quarantined = 4;
-    assertEquals(
-        List.of("LIFECYCLE_DAY_SHORTENED 1", "BLOBS_QUARANTINED 4", "NODES_OUTDATED 1"),
-        cluster.conditions());
+    assertEquals(List.of("LIFECYCLE_DAY_SHORTENED 1", "BLOBS_QUARANTINED 4"), cluster.conditions());
     assertTrue(cluster.status().healthy());
     assertTrue(StatusPage.text(cluster.status()).contains("lasts 10 s on zb/b"));
   }
@@ -197,8 +189,6 @@ final class ConditionsTest {
     cluster.node("c").down = false;
     cluster.node("c").strict = true;
     assertEquals(List.of("STRICT_MODE 3"), cluster.conditions());
-    cluster.node("c").earlierRelease = true;
-    assertEquals(List.of("STRICT_MODE_MIXED 2", "NODES_OUTDATED 1"), cluster.conditions());
   }
 
   @Test
@@ -250,8 +240,6 @@ final class ConditionsTest {
 
   @Test
   void violatedInvariantIsAnErrorThatNamesIt() {
-    var json = "{\"activities\": [], \"scrubBehind\": false}".getBytes(StandardCharsets.UTF_8);
-    assertEquals(Background.NONE, StatusPage.parse(json, Background.class), "an earlier release");
     cluster.node("b").background = new Background(List.of(), false, List.of("MOVE_KEEPS_PIECE"));
     assertEquals(List.of("INVARIANT_VIOLATED 1"), cluster.conditions());
     assertFalse(cluster.status().healthy());

@@ -4,7 +4,6 @@ import static coffer.node.cluster.status.TestDrives.GIB;
 import static coffer.node.cluster.status.TestDrives.drive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.storage.drive.DriveStatus;
@@ -108,12 +107,6 @@ final class DriveConditionsTest {
     assertEquals(
         cluster.status(),
         StatusPage.parse(json.getBytes(StandardCharsets.UTF_8), ClusterStatus.class));
-  }
-
-  @Test
-  void earlierReleasesReportNoDrives() {
-    var json = "{\"id\":\"a\",\"groups\":[]}".getBytes(StandardCharsets.UTF_8);
-    assertNull(StatusPage.parse(json, NodeStatus.class).drives());
   }
 
   @Test

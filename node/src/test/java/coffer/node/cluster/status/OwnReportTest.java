@@ -63,7 +63,7 @@ final class OwnReportTest {
     var brief = ask(known.query(), false);
     assertEquals(report.last(), known.next(brief).report());
     assertFalse(known.next(brief).repeats(known));
-    assertEquals(report.last(), parse(ask("", true)), "an earlier release gets the whole report");
+    assertEquals(report.last(), parse(ask("", true)), "a plain query gets the whole report");
     return brief.length;
   }
 
@@ -92,7 +92,7 @@ final class OwnReportTest {
   }
 
   @Test
-  void reportOfAnEarlierReleaseNeverCountsAsRepeated() {
+  void plainReportNeverCountsAsRepeated() {
     var known = Edition.read(ask("", true));
     assertEquals(report.last(), known.next(ask("", true)).report());
     assertFalse(known.next(ask("", true)).repeats(known));

@@ -157,9 +157,9 @@ final class ReachabilityTest {
     cluster.node("b").unheard = List.of();
     run(10);
     assertEquals("slow", judgement());
-    cluster.node("b").earlierRelease = true;
+    cluster.node("b").unheard = List.of("c");
     run(2);
-    assertEquals("down", judgement(), "an earlier release does not say whom it hears");
+    assertEquals("down", judgement());
   }
 
   @Test

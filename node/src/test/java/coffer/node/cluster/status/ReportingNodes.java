@@ -13,6 +13,7 @@ import coffer.node.peer.placement.Margin;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.tls.CertificateState;
 import coffer.node.runtime.clock.ClockReading;
+import coffer.node.storage.drive.DriveStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,6 +29,24 @@ import java.util.TreeMap;
  * Nodes {@code a}, {@code b}, {@code c}, each a zone, whose reports tests change. {@code a} leads.
  */
 public final class ReportingNodes {
+  private static final DriveReport DATA_FOLDER =
+      new DriveReport(
+          "d0",
+          DriveReport.DATA_FOLDER,
+          DriveStatus.State.SERVING.label(),
+          false,
+          false,
+          false,
+          1L << 30,
+          1L << 29,
+          0,
+          0,
+          0,
+          "fs0",
+          false,
+          1,
+          null);
+
   static final List<String> IDS = List.of("a", "b", "c");
 
   final Map<String, Node> nodes = new TreeMap<>();
@@ -45,16 +64,17 @@ public final class ReportingNodes {
   public static final class Node {
     Member.State state = Member.State.ACTIVE;
     boolean down;
-    boolean earlierRelease;
+
     boolean compared = true;
     public boolean full;
     boolean indexDamaged;
-    public Progress progress = Progress.UNREPORTED;
+    boolean indexRepairing;
+    public Progress progress = Progress.ofDisk(false, false);
     boolean sweepPaused;
     boolean strict;
     CertificateState certificate = CertificateState.SOUND;
     Background background = Background.NONE;
-    List<DriveReport> drives = List.of();
+    List<DriveReport> drives = List.of(DATA_FOLDER);
     long missing;
     long damaged;
     long quarantined;
@@ -146,7 +166,7 @@ public final class ReportingNodes {
             false,
             node.progress,
             node.indexDamaged,
-            false,
+            node.indexRepairing,
             List.of(),
             node.quarantined,
             node.sweepPaused,
@@ -171,11 +191,11 @@ public final class ReportingNodes {
         1,
         false,
         DiskRoom.NONE,
-        node.earlierRelease ? null : findings,
+        findings,
         node.background,
-        node.earlierRelease ? null : LevelStatus.of(levels),
-        node.earlierRelease ? null : node.drives,
-        node.earlierRelease ? null : node.unheard,
+        LevelStatus.of(levels),
+        node.drives,
+        node.unheard,
         node.overload.orElse(null),
         node.peerView.orElse(null));
   }

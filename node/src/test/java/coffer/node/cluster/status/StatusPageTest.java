@@ -6,25 +6,24 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.config.StartException;
 import coffer.node.peer.ReleasedMessages;
-import coffer.node.runtime.clock.ClockReading;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The status as nodes, scripts and dashboards of the first release read it. */
+/** The status as nodes, scripts and dashboards of release 0.5.0 write and read it. */
 final class StatusPageTest {
   private static <T> T assertKept(String name, Class<T> type) throws IOException {
-    var released =
-        ReleasedMessages.of("status").stream()
-            .filter(message -> message.name().equals(name))
-            .findFirst()
-            .orElseThrow()
-            .bytes();
+    byte[] released;
+    try (var in = StatusPageTest.class.getResourceAsStream("/status-0.5.0/" + name + ".json")) {
+      released = Objects.requireNonNull(in).readAllBytes();
+    }
     var status = StatusPage.parse(released, type);
     var json = new JsonMapper();
     ReleasedMessages.assertKept(
@@ -66,8 +65,8 @@ final class StatusPageTest {
   }
 
   @Test
-  void statusOfFirstReleaseIsReadable() throws IOException {
-    assertEquals(ClockReading.NONE, assertKept("NodeStatus", NodeStatus.class).clock());
+  void reportOfRelease050IsReadable() throws IOException {
+    assertEquals(List.of(), assertKept("NodeStatus", NodeStatus.class).findings().shortScopes());
   }
 
   @Test
@@ -77,8 +76,17 @@ final class StatusPageTest {
         """
         cluster c1
           node zone1-az1/n1           up        http://127.0.0.1:9000 n1, 1 copy or shard missing, 2 copies or shards repaired, 3 copies or shards to move away
-          group region                leader zone1-az1/n1, voters zone1-az1/n1, 1 listener
-          blobs with too few copies or shards: 4
+          group region                leader zone1-az1/n1, voters zone1-az1/n1, 0 listeners
+          group zone/zone1-az1        leader zone1-az1/n1, voters zone1-az1/n1, 0 listeners
+          feature level 5
+          blobs with too few copies or shards: 4 or more
+          degraded: unknown, unavailable: unknown, lost: unknown
+          fault tolerance: unknown (target: none), because the blobs have not all been counted yet
+          room for objects: 512 MiB
+        WARNING BLOBS_MISPLACED: 4 blobs have yet to be copied to a node or drive that should have it.
+                Wait: the nodes copy them automatically if they have free space.
+        UNKNOWN BLOBS_UNKNOWN: The blobs have not all been counted yet in zone/zone1-az1.
+                Fix the other conditions, if there are any, and wait for the count.
         NOT HEALTHY
         """,
         StatusPage.text(status));
