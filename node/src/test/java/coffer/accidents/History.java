@@ -4,7 +4,6 @@ import coffer.accidents.Step.Kind;
 import coffer.node.admin.storage.CheckRoutes;
 import coffer.node.admin.storage.DriveRoutes;
 import coffer.node.admin.storage.LayoutRoutes;
-import coffer.node.config.HostFolder;
 import coffer.node.folder.mirror.Histories;
 import coffer.node.storage.drive.DriveStatus;
 import java.io.IOException;
@@ -292,7 +291,7 @@ final class History implements AutoCloseable {
       server.stop();
     }
     if (!server.starts()) {
-      Histories.keep(server.settings(), HostFolder.usual(), home, _ -> {}, () -> {});
+      Histories.keep(server.settings(), home, _ -> {}, () -> {});
     }
     client.readAll();
   }

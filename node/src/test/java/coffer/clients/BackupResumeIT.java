@@ -15,7 +15,6 @@ import coffer.node.backup.place.FolderPlace;
 import coffer.node.backup.restore.BucketRestore;
 import coffer.node.cli.doctor.Doctor;
 import coffer.node.cli.folder.FolderRestore;
-import coffer.node.config.HostFolder;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
 import coffer.node.config.StartException;
@@ -192,7 +191,6 @@ final class BackupResumeIT {
       throws IOException {
     FolderRestore.run(
         () -> NodeConfiguration.of(NodeOptions.ofFolder(data.toString(), null), Map.of()),
-        HostFolder.usual(),
         Optional.empty(),
         Optional.of(server.data().resolve("root-key")),
         place,

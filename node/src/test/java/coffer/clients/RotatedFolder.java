@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import coffer.kms.rootkey.RootKeys;
 import coffer.node.cluster.rotation.KeyReplacement;
 import coffer.node.cluster.rotation.KeyStatus;
-import coffer.node.config.HostFolder;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
 import coffer.node.folder.host.HostSecrets;
@@ -44,7 +43,7 @@ record RotatedFolder(Path data) {
   void rotate(Optional<Path> newKey, Consumer<String> progress) {
     new KeyReplacement(
             settings(),
-            locked -> new HostSecrets(HostFolder.usual(), settings(), locked),
+            locked -> new HostSecrets(settings(), locked),
             newKey,
             Optional.empty(),
             Clock.systemUTC(),

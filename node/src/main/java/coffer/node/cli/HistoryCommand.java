@@ -36,7 +36,6 @@ final class HistoryCommand implements Runnable {
       var drive = UserPath.of(keep).toAbsolutePath().normalize();
       Histories.keep(
           folder.configured(),
-          folder.configured().hostFolder(),
           drive,
           System.out::println,
           () -> RecoverCommand.requireConsent(yes));

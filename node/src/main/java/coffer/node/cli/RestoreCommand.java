@@ -134,8 +134,7 @@ final class RestoreCommand implements Runnable {
         remembered.requireMounted();
       }
       if (keysOnly) {
-        FolderRestore.keys(
-            settings(), settings().hostFolder(), chosenZone(), keyFile(), named, chosen);
+        FolderRestore.keys(settings(), chosenZone(), keyFile(), named, chosen);
         remembered.remember();
         tell("made " + settings().data() + " with the keys of backup " + chosen);
         return;
@@ -196,7 +195,6 @@ final class RestoreCommand implements Runnable {
     }
     return FolderRestore.run(
         this::settings,
-        settings().hostFolder(),
         chosenZone(),
         keyFile(),
         named,

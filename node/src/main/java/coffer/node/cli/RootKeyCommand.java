@@ -141,9 +141,7 @@ final class RootKeyCommand {
           home ->
               new KeyReplacement(
                       home,
-                      locked ->
-                          new HostSecrets(
-                              folder.configured().hostFolder(), folder.configured(), locked),
+                      locked -> new HostSecrets(folder.configured(), locked),
                       Optional.ofNullable(newKey),
                       Optional.ofNullable(newPassphrase),
                       OffsetClock.system(),
@@ -169,12 +167,7 @@ final class RootKeyCommand {
 
   private static void change(
       FolderOptions folder, Change change, Consumer<NodeConfiguration> command) {
-    StoppedMirrors.change(
-        folder.configured(),
-        folder.configured().hostFolder(),
-        change,
-        command,
-        RootKeyCommand::tell);
+    StoppedMirrors.change(folder.configured(), change, command, RootKeyCommand::tell);
   }
 
   private static void tell(String text) {

@@ -56,7 +56,7 @@ public final class ClusterFolder implements LocalCluster.Commands {
   public static ClusterToken init(NodeConfiguration settings, Clock clock) {
     var cluster =
         settings.cluster().orElseThrow(() -> new StartException("init needs --cluster-host"));
-    try (var home = Home.choose(settings, settings.hostFolder(), Set.of())) {
+    try (var home = Home.choose(settings, Set.of())) {
       if (DataFolder.exists(settings.data())) {
         requireReachableBuckets(DataFolder.openUnlocked(settings.data()), settings.zone());
       }
@@ -67,7 +67,7 @@ public final class ClusterFolder implements LocalCluster.Commands {
       if (folder.place().filter(place -> !place.foundsRegion()).isPresent()) {
         throw new StartException("the data folder " + folder.path() + " has joined a cluster");
       }
-      var secrets = new HostSecrets(settings.hostFolder(), settings, folder);
+      var secrets = new HostSecrets(settings, folder);
       try (var rootKey = secrets.openKey()) {
         ClusterAuthority.open(tls(folder.path()), rootKey, clock);
         secrets.credentials(rootKey);

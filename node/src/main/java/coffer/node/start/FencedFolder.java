@@ -30,7 +30,7 @@ final class FencedFolder {
       }
       try (var folder = DataFolder.open(settings.data(), settings.zone());
           var access = ClusterAccess.open(settings, folder)) {
-        var secrets = new HostSecrets(settings.hostFolder(), settings, folder);
+        var secrets = new HostSecrets(settings, folder);
         var key = access.rootKey();
         var erasure =
             new KeyErasure(

@@ -186,7 +186,7 @@ public final class Node implements AutoCloseable {
     var damaged = new HashSet<Path>();
     boolean ranOutOfRoom = false;
     while (true) {
-      var node = create.apply(Home.chooseEvenIfReadOnly(settings, settings.hostFolder(), damaged));
+      var node = create.apply(Home.chooseEvenIfReadOnly(settings, damaged));
       try {
         return node.start(earlier, ranOutOfRoom);
       } catch (RuntimeException failed) {
@@ -283,9 +283,7 @@ public final class Node implements AutoCloseable {
       ClusterFolder.requireReachableBuckets(folder, settings.zone());
       home.endMirrors();
     }
-    var secrets =
-        new HostSecrets(
-            configuration.hostFolder(), home.configured(), folder, !folder.path().equals(folder()));
+    var secrets = new HostSecrets(home.configured(), folder, !folder.path().equals(folder()));
     var fence = new Fence(folder);
     fence.requireAdmitted();
     secrets.findKey(() -> joining.flatMap(ClusterKey::fetch));

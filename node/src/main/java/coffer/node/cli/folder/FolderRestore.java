@@ -12,7 +12,6 @@ import coffer.node.backup.service.KeyExports;
 import coffer.node.backup.service.NodeSecrets;
 import coffer.node.config.DataFolder;
 import coffer.node.config.ExposedSecrets;
-import coffer.node.config.HostFolder;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.OffsetClock;
 import coffer.node.config.StartException;
@@ -42,19 +41,13 @@ public final class FolderRestore {
   private final RootKeySource source;
   private final BackupRootKey key;
   private final NodeConfiguration configured;
-  private final HostFolder host;
 
   /** The operator's copy of the root key, if that outlives the machine. */
   private final Optional<Path> copy;
 
   private FolderRestore(
-      NodeConfiguration settings,
-      HostFolder host,
-      Manifest manifest,
-      BackupRootKey key,
-      Optional<Path> keyFile) {
+      NodeConfiguration settings, Manifest manifest, BackupRootKey key, Optional<Path> keyFile) {
     configured = settings;
-    this.host = host;
     data = settings.data();
     drives = new RestoredDrives(data, settings.drives());
     this.manifest = manifest;
@@ -65,17 +58,13 @@ public final class FolderRestore {
   }
 
   private static FolderRestore of(
-      NodeConfiguration settings,
-      HostFolder host,
-      BackupPlace place,
-      String id,
-      Optional<Path> keyFile)
+      NodeConfiguration settings, BackupPlace place, String id, Optional<Path> keyFile)
       throws IOException {
     var manifest = Manifest.of(place, id);
     try {
       var key = BackupRootKey.open(manifest, SavedKeys.in(place), settings.rootKey(), keyFile);
       key.requireFit();
-      return new FolderRestore(settings, host, manifest, key, keyFile);
+      return new FolderRestore(settings, manifest, key, keyFile);
     } catch (StartException refused) {
       throw new StartException(refused.getMessage() + "; nothing was written");
     }
@@ -101,7 +90,6 @@ public final class FolderRestore {
    */
   public static Restore.Result run(
       Supplier<NodeConfiguration> settings,
-      HostFolder host,
       Optional<String> zone,
       Optional<Path> keyFile,
       BackupPlace place,
@@ -116,7 +104,7 @@ public final class FolderRestore {
     if (Files.exists(DataFolder.restoreMark(data)) && DataFolder.inUse(data)) {
       throw new StartException("another command is restoring into " + data);
     }
-    var restore = of(first, host, place, id, keyFile);
+    var restore = of(first, place, id, keyFile);
     restore.drives.requireEmpty();
     boolean existed = Files.exists(data);
     var chosenZone = zone.orElse(restore.manifest.zone());
@@ -232,14 +220,13 @@ public final class FolderRestore {
    */
   public static void keys(
       NodeConfiguration settings,
-      HostFolder host,
       Optional<String> zone,
       Optional<Path> keyFile,
       BackupPlace place,
       String id)
       throws IOException {
     requireEmpty(settings.data());
-    var restore = of(settings, host, place, id, keyFile);
+    var restore = of(settings, place, id, keyFile);
     try (var _ = restore.key) {
       DurableFile.createFolders(settings.data());
       restore.prepare(zone.orElse(restore.manifest.zone()));
@@ -280,7 +267,7 @@ public final class FolderRestore {
     writeSealed(RootKeys.CHECK_FILE);
     try (var folder = DataFolder.open(data, zone, Optional.of(manifest.cluster()))) {
       writeSealed(ExposedSecrets.FILE);
-      var secrets = new HostSecrets(host, configured, folder);
+      var secrets = new HostSecrets(configured, folder);
       if (source instanceof RootKeySource.GeneratedFile) {
         secrets.takeKey(key.key());
       } else {

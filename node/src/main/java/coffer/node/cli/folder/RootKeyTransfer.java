@@ -65,11 +65,7 @@ public final class RootKeyTransfer {
         Optional.ofNullable(from)
             .map(file -> transfer.settings(settings.data().toString(), drives, file).rootKey());
     StoppedMirrors.change(
-        settings,
-        settings.hostFolder(),
-        Change.KEYS,
-        home -> tell.accept(transfer.run(settings, home, before)),
-        tell);
+        settings, Change.KEYS, home -> tell.accept(transfer.run(settings, home, before)), tell);
   }
 
   private String run(
@@ -86,7 +82,7 @@ public final class RootKeyTransfer {
       if (source.equals(target)) {
         throw new StartException("the root key is " + described(target, folder) + " already");
       }
-      new HostSecrets(configured.hostFolder(), configured, locked).moveKey(source, target);
+      new HostSecrets(configured, locked).moveKey(source, target);
       var rest =
           source instanceof KeyFile(var file) && Files.exists(file)
               ? "; " + file + " is no longer used"

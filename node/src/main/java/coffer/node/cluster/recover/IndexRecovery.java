@@ -4,7 +4,6 @@ import coffer.kms.rootkey.RootKeys;
 import coffer.kms.stage.Reason;
 import coffer.node.cluster.rotation.FolderBinding;
 import coffer.node.config.DataFolder;
-import coffer.node.config.HostFolder;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.OffsetClock;
 import coffer.node.config.StartException;
@@ -39,11 +38,11 @@ final class IndexRecovery {
    * @param configured with the data folder and all drives
    * @return whether anything was damaged
    */
-  static boolean run(NodeConfiguration configured, HostFolder host, Operator operator) {
+  static boolean run(NodeConfiguration configured, Operator operator) {
     var damagedFolders = new HashSet<Path>();
     try {
       while (true) {
-        try (var home = Home.choose(configured, host, damagedFolders)) {
+        try (var home = Home.choose(configured, damagedFolders)) {
           var settings = home.settings();
 
           try (var folder = DataFolder.open(settings.data(), settings.zone())) {

@@ -57,8 +57,7 @@ public final class Recovery {
    * As {@link #run} for a stopped node, after the recovery of its drives and of a damaged index.
    */
   public static void ofStopped(NodeConfiguration configured, Duration patience, Operator operator) {
-    var host = configured.hostFolder();
-    var home = StoppedMirrors.recover(configured, host, operator::tell, operator::requireConsent);
+    var home = StoppedMirrors.recover(configured, operator::tell, operator::requireConsent);
     if (home.isEmpty()) {
       return;
     }
@@ -66,7 +65,7 @@ public final class Recovery {
     new Fence(folder).requireAdmitted();
     LostKey.restore(configured, home.get());
     if (!IndexRecovery.appliesTo(folder, home.get().zone())
-        || !IndexRecovery.run(configured, host, operator)) {
+        || !IndexRecovery.run(configured, operator)) {
       run(home.get(), patience, operator);
     } else if (!recoveredParts(Home.find(configured), operator)) {
       operator.tell("coffer: recovered. Start the node, and run coffer check --deep");

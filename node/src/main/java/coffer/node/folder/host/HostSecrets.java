@@ -53,15 +53,19 @@ public final class HostSecrets {
   /**
    * @param configured with the data folder and the drives, even if {@code folder} is a mirror
    */
-  public HostSecrets(HostFolder host, NodeConfiguration configured, DataFolder folder) {
-    this(host, configured, folder, false);
+  public HostSecrets(NodeConfiguration configured, DataFolder folder) {
+    this(configured, folder, false);
   }
 
   /**
    * @param isOverlay whether {@code folder} stands in for one that cannot be written
    */
-  public HostSecrets(
-      HostFolder host, NodeConfiguration configured, DataFolder folder, boolean isOverlay) {
+  public HostSecrets(NodeConfiguration configured, DataFolder folder, boolean isOverlay) {
+    this(configured.hostFolder(), configured, folder, isOverlay);
+  }
+
+  /** For tests, with a host folder that no option can give. */
+  HostSecrets(HostFolder host, NodeConfiguration configured, DataFolder folder, boolean isOverlay) {
     this.configured = configured;
     this.folder = folder;
     this.isOverlay = isOverlay;

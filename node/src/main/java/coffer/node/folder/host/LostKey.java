@@ -22,7 +22,7 @@ public final class LostKey {
   public static void restore(NodeConfiguration configuration, NodeConfiguration home) {
     if (isLost(home) && !DataFolder.inUse(home.data())) {
       try (var folder = DataFolder.open(home.data(), home.zone())) {
-        new HostSecrets(configuration.hostFolder(), configuration, folder).findKey();
+        new HostSecrets(configuration, folder).findKey();
       }
     }
   }

@@ -1,7 +1,6 @@
 package coffer.node.folder.mirror;
 
 import coffer.kms.stage.Reason;
-import coffer.node.config.HostFolder;
 import coffer.node.config.MirrorPaths;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.StartException;
@@ -53,12 +52,8 @@ public final class Histories {
    * @param consent throws unless the operator agrees to what was told
    */
   public static void keep(
-      NodeConfiguration settings,
-      HostFolder host,
-      Path drive,
-      Consumer<String> tell,
-      Runnable consent) {
-    try (var drives = LockedDrives.of(settings, host, Set.of(), DriveTimeouts.USUAL)) {
+      NodeConfiguration settings, Path drive, Consumer<String> tell, Runnable consent) {
+    try (var drives = LockedDrives.of(settings, Set.of(), DriveTimeouts.USUAL)) {
       if (!describe(drives.sightings(), settings, tell)) {
         throw new StartException("these drives have only one history; nothing was changed");
       }

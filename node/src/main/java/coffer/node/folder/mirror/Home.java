@@ -4,7 +4,6 @@ import coffer.kms.rootkey.RootKeyException;
 import coffer.kms.stage.Reason;
 import coffer.node.config.ClusterSettings;
 import coffer.node.config.DataFolder;
-import coffer.node.config.HostFolder;
 import coffer.node.config.MirrorPaths;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.StartException;
@@ -51,22 +50,20 @@ public final class Home implements AutoCloseable {
    * @param failed folders in which this start has failed
    * @throws StartException when no folder is known to have all acknowledged writes
    */
-  public static Home choose(NodeConfiguration settings, HostFolder host, Set<Path> failed) {
-    return choose(settings, host, failed, DriveTimeouts.USUAL);
+  public static Home choose(NodeConfiguration settings, Set<Path> failed) {
+    return choose(settings, failed, DriveTimeouts.USUAL);
   }
 
-  static Home choose(
-      NodeConfiguration given, HostFolder host, Set<Path> failed, DriveTimeouts timeouts) {
-    return among(LockedDrives.of(given, host, failed, timeouts), given);
+  static Home choose(NodeConfiguration given, Set<Path> failed, DriveTimeouts timeouts) {
+    return among(LockedDrives.of(given, failed, timeouts), given);
   }
 
   /** As {@link #choose}, but takes a folder on a read-only file system if no other is current. */
-  public static Home chooseEvenIfReadOnly(
-      NodeConfiguration settings, HostFolder host, Set<Path> failed) {
-    var drives = LockedDrives.of(settings, host, failed, DriveTimeouts.USUAL);
+  public static Home chooseEvenIfReadOnly(NodeConfiguration settings, Set<Path> failed) {
+    var drives = LockedDrives.of(settings, failed, DriveTimeouts.USUAL);
     if (drives.mayOnlyBeRead()) {
       drives.close();
-      drives = LockedDrives.of(settings, host, failed, DriveTimeouts.USUAL, true);
+      drives = LockedDrives.of(settings, failed, DriveTimeouts.USUAL, true);
     }
     return among(drives, settings);
   }

@@ -43,20 +43,15 @@ record LockedDrives(
    * @param failed folders that count as damaged
    * @throws StartException when another process uses a drive
    */
-  static LockedDrives of(
-      NodeConfiguration settings, HostFolder host, Set<Path> failed, DriveTimeouts timeouts) {
-    return of(settings, host, failed, timeouts, false);
+  static LockedDrives of(NodeConfiguration settings, Set<Path> failed, DriveTimeouts timeouts) {
+    return of(settings, failed, timeouts, false);
   }
 
   /**
    * @param forReading whether folders on read-only file systems count as usable
    */
   static LockedDrives of(
-      NodeConfiguration settings,
-      HostFolder host,
-      Set<Path> failed,
-      DriveTimeouts timeouts,
-      boolean forReading) {
+      NodeConfiguration settings, Set<Path> failed, DriveTimeouts timeouts, boolean forReading) {
     if (MirrorPaths.isMirror(settings.data())) {
       throw new StartException(
           "%s is a mirror: give the node's usual data folder and drives, and it finds the latest by itself"
@@ -68,7 +63,11 @@ record LockedDrives(
     if (search.isMember() || settings.cluster().flatMap(ClusterSettings::join).isPresent()) {
       var own = search.isMember() ? found : List.<RosterSearch.Found>of();
       return new LockedDrives(
-          new Rosters(own, Optional.empty(), new HostRoster(host, fork, timeouts), timeouts),
+          new Rosters(
+              own,
+              Optional.empty(),
+              new HostRoster(settings.hostFolder(), fork, timeouts),
+              timeouts),
           List.of(),
           timeouts,
           search,
@@ -98,7 +97,7 @@ record LockedDrives(
         sightings.stream()
             .map(each -> each.file().roster())
             .max(Comparator.comparingLong(Roster::epoch));
-    var memory = new HostRoster(linked(host, sightings), fork, timeouts);
+    var memory = new HostRoster(linked(settings.hostFolder(), sightings), fork, timeouts);
     // A copy that starts for the first time begins a history of its own.
     boolean isNewCopy =
         sightings.stream().map(Sighting::drive).allMatch(search.origin().unmarked()::contains);

@@ -1,7 +1,6 @@
 package coffer.node.folder.mirror;
 
 import coffer.kms.stage.Reason;
-import coffer.node.config.HostFolder;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.StartException;
 import coffer.node.runtime.Count;
@@ -33,11 +32,10 @@ public final class StoppedMirrors {
    */
   public static void change(
       NodeConfiguration settings,
-      HostFolder host,
       Change change,
       Consumer<NodeConfiguration> command,
       Consumer<String> tell) {
-    try (var home = Home.choose(settings, host, Set.of())) {
+    try (var home = Home.choose(settings, Set.of())) {
       var run = home.run();
       if (run.isEmpty()) {
         command.accept(home.settings());
@@ -113,8 +111,8 @@ public final class StoppedMirrors {
    * @return the settings with the current folder, if there was one already
    */
   public static Optional<NodeConfiguration> recover(
-      NodeConfiguration settings, HostFolder host, Consumer<String> tell, Runnable consent) {
-    try (var drives = LockedDrives.of(settings, host, Set.of(), DriveTimeouts.USUAL)) {
+      NodeConfiguration settings, Consumer<String> tell, Runnable consent) {
+    try (var drives = LockedDrives.of(settings, Set.of(), DriveTimeouts.USUAL)) {
       var choice = drives.choice();
       if (!(choice.orElse(null) instanceof Choice.Outdated(var reason))) {
         return Optional.of(

@@ -59,7 +59,7 @@ final class HostSecretsTest {
 
   private HostSecrets secretsOf(DataFolder folder) {
     var settings = NodeConfiguration.of(NodeOptions.parse("--data=" + folder.path()), variables);
-    return new HostSecrets(host, settings, folder);
+    return new HostSecrets(host, settings, folder, false);
   }
 
   private Secrets start(Path path, Action action) throws IOException {

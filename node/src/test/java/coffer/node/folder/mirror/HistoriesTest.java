@@ -58,14 +58,12 @@ final class HistoriesTest extends MirrorsFixture {
             .map(line -> line.replaceAll("\\D", ""))
             .toList());
     assertThrows(
-        StartException.class,
-        () -> Histories.keep(settings(2), host(), drive(7), told::add, () -> {}));
-    Histories.keep(settings(2), host(), drive(1), told::add, () -> {});
+        StartException.class, () -> Histories.keep(settings(2), drive(7), told::add, () -> {}));
+    Histories.keep(settings(2), drive(1), told::add, () -> {});
 
     assertFalse(Histories.show(settings(2), told::add));
     assertThrows(
-        StartException.class,
-        () -> Histories.keep(settings(2), host(), drive(0), told::add, () -> {}));
+        StartException.class, () -> Histories.keep(settings(2), drive(0), told::add, () -> {}));
     try (var store = open(2)) {
       assertTrue(store.has("newer"));
       assertFalse(store.has("x"));
@@ -97,7 +95,7 @@ final class HistoriesTest extends MirrorsFixture {
     unmount(1);
 
     assertTrue(refusal(2).contains("has found writes on " + drive(1)));
-    Histories.keep(settings(2), host(), drive(0), told::add, () -> {});
+    Histories.keep(settings(2), drive(0), told::add, () -> {});
     try (var store = open(2)) {
       assertTrue(store.has("a"));
     }
@@ -117,7 +115,7 @@ final class HistoriesTest extends MirrorsFixture {
     open(4).close();
     mount(2);
 
-    Histories.keep(settings(4), host(), drive(1), told::add, () -> {});
+    Histories.keep(settings(4), drive(1), told::add, () -> {});
     mount(3);
 
     try (var store = open(4)) {

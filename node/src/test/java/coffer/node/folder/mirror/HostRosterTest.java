@@ -34,7 +34,7 @@ final class HostRosterTest extends MirrorsFixture {
 
     var said = refusal(2);
     assertTrue(said.contains("outdated") && said.contains(drive(0) + ")"), said);
-    assertTrue(StoppedMirrors.recover(settings(2), host(), _ -> {}, () -> {}).isEmpty());
+    assertTrue(StoppedMirrors.recover(settings(2), _ -> {}, () -> {}).isEmpty());
     try (var store = open(2)) {
       assertFalse(store.has("new"));
     }

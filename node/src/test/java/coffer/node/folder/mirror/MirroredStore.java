@@ -60,6 +60,7 @@ final class MirroredStore implements AutoCloseable {
   /** The settings for the folders {@code d0}, the data folder, to {@code d<count - 1>}. */
   static NodeConfiguration settings(Path root, int count) {
     var words = new ArrayList<>(List.of("--data", root.resolve("d0").toString()));
+    words.addAll(List.of("--host-folder", host(root).path().toString()));
     for (int drive = 1; drive < count; drive++) {
       words.addAll(List.of("--drive", root.resolve("d" + drive).toString()));
     }
@@ -80,10 +81,10 @@ final class MirroredStore implements AutoCloseable {
   /** Drives whose folders do not exist are out of service. */
   MirroredStore(NodeConfiguration settings) {
     this.settings = settings;
-    var host = host(settings.data().resolveSibling(""));
-    home = Home.choose(settings, host, Set.of(), TIMEOUTS);
+
+    home = Home.choose(settings, Set.of(), TIMEOUTS);
     folder = DataFolder.open(path(), settings.zone());
-    new HostSecrets(host, settings, folder).openKey().close();
+    new HostSecrets(settings, folder).openKey().close();
     try {
       home.begin(true);
     } catch (StartException refused) {

@@ -68,7 +68,7 @@ abstract class MirrorsFixture {
 
   String refusal(int drives) {
     return String.valueOf(
-        assertThrows(StartException.class, () -> Home.choose(settings(drives), host(), Set.of()))
+        assertThrows(StartException.class, () -> Home.choose(settings(drives), Set.of()))
             .getMessage());
   }
 }

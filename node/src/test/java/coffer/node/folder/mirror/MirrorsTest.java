@@ -158,12 +158,12 @@ final class MirrorsTest extends MirrorsFixture {
     Folders.delete(mirror(2));
     var told = new ArrayList<String>();
     assertTrue(refusal(3).contains("coffer recover"), refusal(3));
-    assertTrue(StoppedMirrors.recover(settings(3), host(), told::add, () -> {}).isEmpty());
+    assertTrue(StoppedMirrors.recover(settings(3), told::add, () -> {}).isEmpty());
     try (var store = open(3)) {
       assertTrue(store.has("a"));
       assertFalse(store.has("b"));
     }
-    assertTrue(StoppedMirrors.recover(settings(3), host(), told::add, () -> {}).isPresent());
+    assertTrue(StoppedMirrors.recover(settings(3), told::add, () -> {}).isPresent());
   }
 
   @Test
@@ -323,11 +323,11 @@ final class MirrorsTest extends MirrorsFixture {
   void secondProcessIsRefusedEvenWithoutTheDataFolder() throws IOException {
     try (var _ = MirroredStore.create(root(), 3)) {
       var words = settings(3).runningFrom(temporary.resolve("empty"));
-      var refused = assertThrows(StartException.class, () -> Home.choose(words, host(), Set.of()));
+      var refused = assertThrows(StartException.class, () -> Home.choose(words, Set.of()));
       assertTrue(String.valueOf(refused.getMessage()).contains("in use"));
     }
     var inMirror = settings(1).runningFrom(mirror(1));
-    assertThrows(StartException.class, () -> Home.choose(inMirror, host(), Set.of()));
+    assertThrows(StartException.class, () -> Home.choose(inMirror, Set.of()));
   }
 
   @Test
@@ -356,12 +356,12 @@ final class MirrorsTest extends MirrorsFixture {
       unmount(1);
       open(3).close();
       mount(1);
-      StoppedMirrors.change(settings(3), host(), change, MirrorsTest::replaceKey, _ -> {});
+      StoppedMirrors.change(settings(3), change, MirrorsTest::replaceKey, _ -> {});
       assertFalse(Files.exists(mirror(1)));
       assertFalse(Files.exists(mirror(2).resolve("root-key")));
       assertArrayEquals(new byte[] {1}, Files.readAllBytes(mirror(2).resolve("root-key.sealed")));
       Folders.delete(drive(0));
-      try (var home = Home.choose(settings(3), host(), Set.of())) {
+      try (var home = Home.choose(settings(3), Set.of())) {
         assertEquals(mirror(2), home.settings().data());
         assertTrue(home.run().orElseThrow().home().flaw().isEmpty());
       }
@@ -377,8 +377,8 @@ final class MirrorsTest extends MirrorsFixture {
         };
     assertThrows(
         StartException.class,
-        () -> StoppedMirrors.change(settings(3), host(), Change.KEYS, _ -> fail.run(), _ -> {}));
-    try (var home = Home.choose(settings(3), host(), Set.of())) {
+        () -> StoppedMirrors.change(settings(3), Change.KEYS, _ -> fail.run(), _ -> {}));
+    try (var home = Home.choose(settings(3), Set.of())) {
       assertNotEquals(List.of(), home.run().orElseThrow().mirrors());
     }
     assertThrows(
@@ -386,7 +386,6 @@ final class MirrorsTest extends MirrorsFixture {
         () ->
             StoppedMirrors.change(
                 settings(3),
-                host(),
                 Change.KEYS,
                 home -> {
                   replaceKey(home);
@@ -400,7 +399,7 @@ final class MirrorsTest extends MirrorsFixture {
   @Test
   void firstNodeOfAClusterLeavesNoMirrorToStartFrom() throws IOException {
     createWith(3, "a");
-    try (var home = Home.choose(settings(3), host(), Set.of())) {
+    try (var home = Home.choose(settings(3), Set.of())) {
       home.endMirrors();
     }
     assertFalse(Files.exists(mirror(1)));
