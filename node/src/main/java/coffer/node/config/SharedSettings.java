@@ -36,8 +36,8 @@ public final class SharedSettings {
    * By name, a text that is the same for equal values in any order. The texts contain secrets.
    * Nodes of different releases compare them, so their form must not change.
    */
-  public static Map<String, String> of(
-      NodeConfiguration settings, EndpointSettings endpoint, Credentials root) {
+  public static Map<String, String> of(NodeConfiguration settings, Credentials root) {
+    var endpoint = settings.endpoint();
     var clients = settings.clients();
     var values = new HashMap<>(essential(settings));
     values.put("root credentials", key(root));

@@ -183,7 +183,7 @@ final class ClientServices {
     health.watchSecrets(
         new SecretsReview(secrets, folder.path(), rootKey, base, keys::generatedRootCredentials)
             ::standing);
-    var digests = new OwnSettingDigests(settings, endpoint, rootKey);
+    var digests = new OwnSettingDigests(settings, rootKey);
     health.watchSettings(
         () -> digests.with(keys.generatedRootCredentials().orElse(rootCredentials)));
     keys.dependencies().metrics().timeWith(pacing.clients());

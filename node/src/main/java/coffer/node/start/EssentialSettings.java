@@ -6,7 +6,6 @@ import coffer.node.config.SharedSettings;
 import coffer.node.config.StartException;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
-import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -21,9 +20,7 @@ import java.util.stream.Stream;
 record EssentialSettings(Map<String, String> values) implements PeerHandler {
   static final String PATH = "/settings";
 
-  private static final int NO_HANDLER = 503;
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
-  private static final EssentialSettings OF_EARLIER_RELEASE = new EssentialSettings(Map.of());
 
   static EssentialSettings of(NodeConfiguration settings) {
     return new EssentialSettings(SharedSettings.essential(settings));
@@ -66,10 +63,7 @@ record EssentialSettings(Map<String, String> values) implements PeerHandler {
     return calls
         .call(member, PATH, new byte[0], TIMEOUT)
         .thenApply(answer -> Optional.of(StatusPage.parse(answer, EssentialSettings.class)))
-        .exceptionally(
-            failure ->
-                Optional.of(OF_EARLIER_RELEASE)
-                    .filter(_ -> PeerException.hasStatus(failure, NO_HANDLER)))
+        .exceptionally(_ -> Optional.empty())
         .toCompletableFuture();
   }
 }

@@ -2,7 +2,6 @@ package coffer.node.start;
 
 import coffer.kms.rootkey.RootKey;
 import coffer.node.cluster.status.SettingDigests;
-import coffer.node.config.EndpointSettings;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.SharedSettings;
 import coffer.store.identity.ConfiguredIdentities.Credentials;
@@ -14,15 +13,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class OwnSettingDigests {
   private final NodeConfiguration settings;
-  private final EndpointSettings endpoint;
+
   private byte[] key;
   private @Nullable Computed last;
 
   private record Computed(Credentials root, SettingDigests digests) {}
 
-  OwnSettingDigests(NodeConfiguration settings, EndpointSettings endpoint, RootKey rootKey) {
+  OwnSettingDigests(NodeConfiguration settings, RootKey rootKey) {
     this.settings = settings;
-    this.endpoint = endpoint;
+
     synchronized (this) {
       rootKey.onShared(this::rotate);
       key = derive(rootKey.shared());
@@ -40,8 +39,7 @@ final class OwnSettingDigests {
 
   synchronized SettingDigests with(Credentials root) {
     if (last == null || !last.root().equals(root)) {
-      last =
-          new Computed(root, SettingDigests.of(SharedSettings.of(settings, endpoint, root), key));
+      last = new Computed(root, SettingDigests.of(SharedSettings.of(settings, root), key));
     }
     return last.digests();
   }

@@ -125,6 +125,6 @@ final class SharedSettingsTest {
     var file = Files.writeString(folder.resolve("coffer.conf"), "host = localhost\n" + text);
     var options = NodeOptions.ofFolder(folder.resolve("data").toString(), file.toString());
     var configuration = NodeConfiguration.of(options, Map.of());
-    return SharedSettings.of(configuration, configuration.endpoint(), root);
+    return SharedSettings.of(configuration, root);
   }
 }
