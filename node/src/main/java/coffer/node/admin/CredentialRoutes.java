@@ -4,6 +4,8 @@ import coffer.admin.AdminApi;
 import coffer.admin.AdminException;
 import coffer.admin.AdminRoute;
 import coffer.node.cluster.credentials.Rotation;
+import coffer.node.cluster.status.ClusterStatus;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /** The rotation of the generated root credentials, whose new secret is only in the data folders. */
@@ -19,19 +21,34 @@ public final class CredentialRoutes {
   /**
    * The new access key.
    *
-   * @param everywhere always true; commands of release 0.5.0 fail without it
+   * @param everywhere false if a node did not answer
    */
   public record Rotated(String accessKeyId, boolean everywhere) {}
 
   private CredentialRoutes() {}
 
-  public static void addTo(AdminApi api, Supplier<Rotation> rotation) {
+  public static void addTo(
+      AdminApi api, Supplier<Rotation> rotation, Supplier<CompletionStage<ClusterStatus>> status) {
     api.add(
         ROTATE,
         (_, _) ->
             switch (rotation.get()) {
-              case Rotation.Done(var accessKeyId) -> new Rotated(accessKeyId, true);
+              case Rotation.Done(var accessKeyId) ->
+                  new Rotated(accessKeyId, allAnswer(status.get()));
               case Rotation.Failed(var reason) -> throw AdminException.conflict(reason);
             });
+  }
+
+  /**
+   * Asked after the rotation, since credentials that have leaked cannot wait for a node. Blocks.
+   */
+  static boolean allAnswer(CompletionStage<ClusterStatus> status) {
+    return status
+        .handle(
+            (known, failure) ->
+                failure == null
+                    && known.nodes().stream().allMatch(node -> node.alive() && !node.slow()))
+        .toCompletableFuture()
+        .join();
   }
 }

@@ -37,6 +37,7 @@ final class RootCredentialsCommand {
       System.out.println("coffer: the old root credentials and their sessions are revoked");
       System.out.println("coffer: to use the new access key " + rotated.accessKeyId() + ":");
       System.out.println("  set -a; . " + RootCredentials.file(data) + "; set +a");
+      requireEverywhere(rotated.everywhere());
     }
   }
 
@@ -54,6 +55,14 @@ final class RootCredentialsCommand {
         throw new StartException("the rotation is not confirmed: " + Reason.of(failed));
       }
       throw failed;
+    }
+  }
+
+  static void requireEverywhere(boolean everywhere) {
+    if (!everywhere) {
+      throw new StartException(
+          "a node does not answer, and accepts the old credentials until it has caught up: see"
+              + " coffer status");
     }
   }
 }

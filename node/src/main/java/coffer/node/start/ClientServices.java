@@ -194,7 +194,7 @@ final class ClientServices {
     pacing.watchTraffic(() -> traffic.received() + traffic.sent());
     var admin = keys.dependencies().admin();
     IamDelegation.addTo(admin, keys.dependencies().iam());
-    CredentialRoutes.addTo(admin, keys::rotateRootCredentials);
+    CredentialRoutes.addTo(admin, keys::rotateRootCredentials, health::status);
     var authority = NodeAuthority.addTo(admin, settings, base, rootKey, mirrors);
     var rekey = new NodeRekey(settings, base, keys, rootKey, authority, quarantine);
     KeyExports.addTo(

@@ -18,4 +18,10 @@ final class PartialSuccessTest {
         StartException.class, () -> ClusterCommand.Up.requireHealthy(Optional.of(List.of(down))));
     assertThrows(StartException.class, () -> ClusterCommand.Up.requireHealthy(Optional.empty()));
   }
+
+  @Test
+  void rotationThatANodeHasMissedIsNoSuccess() {
+    RootCredentialsCommand.requireEverywhere(true);
+    assertThrows(StartException.class, () -> RootCredentialsCommand.requireEverywhere(false));
+  }
 }
