@@ -44,7 +44,7 @@ public record SessionTicket(
 
   /**
    * Begins the access key ID of a session whose creator was authorized for the bucket's KMS key. No
-   * other ID has the digit 1. A field would not do: earlier releases refuse a ticket with more.
+   * other ID has the digit 1. A field would not do: release 0.5.0 refuses a ticket with more.
    */
   static final String WITH_KEY = "ASIA1";
 

@@ -24,7 +24,7 @@ import java.util.Optional;
  * byte    encryption: 0 the bucket's default, 1 SSE-S3, 2 SSE-KMS
  *           for 2: string key ARN, byte bucket key, byte n, n x (string, string) context
  * long    expiry, milliseconds since 1970
- * long    the latest revocation, if there was one. Earlier releases refuse it, and are gone by then
+ * long    the latest revocation, if there was one
  * </pre>
  */
 final class TicketFormat {

@@ -8,7 +8,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 
 /**
  * The access key IDs that tie sessions to the access key that created them. The ticket has no room
- * for that: nodes of earlier releases refuse one with more fields.
+ * for that: nodes of release 0.5.0 refuse one with more fields.
  *
  * <pre>
  *  0  4  ASIA

@@ -283,8 +283,8 @@ public final class XmlBodies {
                           "Expiration",
                           text("Days", INT),
                           text("Date", DATE),
-                          // Stored verbatim, and read by earlier releases, which accept only these
-                          // two values.
+                          // Stored verbatim, and readers of the document accept only these two
+                          // values.
                           text("ExpiredObjectDeleteMarker", oneOf("true", "false")))
                       .optional(),
                   element(

@@ -28,7 +28,7 @@ public record ImportSource(String name, boolean hasOriginalTags) {
   /** Empty for versions of clients, for replicas, and for what release 0.3.0 imported. */
   public static Optional<ImportSource> of(Map<String, String> headers) {
     var stored = headers.get(HEADER);
-    // A node of 0.3.0 passes this header on to a copy, but not the old version id.
+    // Release 0.3.0 passed this header on to a copy, but not the old version id.
     if (stored == null || !headers.containsKey(Provenance.SOURCE_VERSION)) {
       return Optional.empty();
     }

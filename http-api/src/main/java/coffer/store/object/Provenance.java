@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param isNull whether the API calls the version {@code null}, and not by its position
  * @param etag without quotes; empty for a delete marker
  * @param sourceVersion its id in the other store
- * @param replica whether replication has sent it; absent, as from earlier versions, means false
+ * @param replica whether replication has sent it; absent means false
  */
 public record Provenance(
     String position,

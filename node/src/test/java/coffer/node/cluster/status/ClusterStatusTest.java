@@ -14,8 +14,7 @@ final class ClusterStatusTest {
   /**
    * The status of a zone.
    *
-   * @param up the number of members that are up, as each node reports it; null from one of the
-   *     first release
+   * @param up the number of members that are up, as each node reports it
    */
   private static ClusterStatus zone(int... up) {
     var members =
