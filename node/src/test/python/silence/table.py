@@ -103,7 +103,8 @@ GATHERING = {
         [Elsewhere("nodeThatIsDownLeavesUnreadableBlobsBehindOnlyWithConsent")],
     "coffer:index.status admin:GetIndexNodes": [Elsewhere("theirQuorumLimitsWhatMayStop")],
     "coffer:recover": [Elsewhere("recoveryOfRegionFencesAllSilentNodesAndWarnsOfTheirZones")],
-    "coffer:root-credentials.rotate admin:RotateRootCredentials": [Elsewhere("rotationThatANodeHasMissedIsNoSuccess")],
+    "coffer:root-credentials.rotate admin:RotateRootCredentials": [
+        Elsewhere("rootCredentialsAreRotatedEverywhereOnlyIfEachNodeConfirmsIt"), Elsewhere("rotationThatANodeHasMissedIsNoSuccess")],
     "coffer:cluster.up": [Elsewhere("startIsASuccessOnlyIfTheClusterIsKnownToBeHealthy")],
     "coffer:import": [Elsewhere("listingThatMayBeIncompleteIsRefused")],
 }

@@ -87,7 +87,7 @@ final class QuarantineIT {
   private static void writeUnnamed(Disk disk) {
     for (int number = 0; number < UNNAMED; number++) {
       var length = OptionalLong.of(LENGTH);
-      var writer = disk.begin(disk.newBlobId(length, true), length);
+      var writer = disk.begin(disk.newBlobId(length), length);
       writer.append(new byte[LENGTH], LENGTH);
       writer.finish().toCompletableFuture().join();
     }

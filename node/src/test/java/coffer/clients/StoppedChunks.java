@@ -48,7 +48,7 @@ final class StoppedChunks {
         stopped,
         disk -> {
           var length = OptionalLong.of(FILE_BYTES);
-          id.set(disk.newBlobId(length, true));
+          id.set(disk.newBlobId(length));
           var writer = disk.begin(id.get(), length);
           var chunk = new byte[BlobStore.CHUNK_BYTES];
           for (int written = 0; written < FILE_BYTES; written += chunk.length) {

@@ -1,6 +1,5 @@
 package coffer.http.control;
 
-import coffer.http.batch.request.JobOperation;
 import coffer.http.batch.request.JobRequest;
 import coffer.http.batch.request.JobSchema;
 import coffer.http.error.S3Error;
@@ -87,9 +86,7 @@ final class JobCalls {
         .isPresent()) {
       throw invalid("The retain until date must be in the future!");
     }
-    if (request.operation() instanceof JobOperation.Reencrypt) {
-      jobs.requireReencryption();
-    }
+
     if (jobs.unfinished(job.account()).size() >= Jobs.OPEN_MAX) {
       throw new S3Exception(
           S3Error.TooManyRequestsException,

@@ -52,7 +52,7 @@ final class QueueCalls {
       throw new SqsException(
           SqsError.OverLimit, "An account can have at most " + QUEUES_MAX + " queues.");
     }
-    queues.supported().get().toCompletableFuture().join();
+
     return rows.store(queue, 0);
   }
 

@@ -25,9 +25,6 @@ public interface JobRows {
    */
   CompletionStage<Boolean> write(List<Write> writes);
 
-  /** Fails, with a sentence for the client, unless every node can run a re-encryption. */
-  CompletionStage<Void> requireReencryption();
-
   /** A number that grows when this node applies a change of rows. */
   long revision();
 }

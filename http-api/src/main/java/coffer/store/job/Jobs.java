@@ -60,11 +60,6 @@ public final class Jobs {
     return rows.revision();
   }
 
-  /** As {@link JobRows#requireReencryption}. */
-  public void requireReencryption() {
-    rows.requireReencryption().toCompletableFuture().join();
-  }
-
   public Optional<Job> find(String account, String id) {
     return stored(account + "/" + id).map(Stored::value);
   }

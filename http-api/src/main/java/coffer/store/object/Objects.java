@@ -73,8 +73,8 @@ public interface Objects {
   }
 
   /** Makes a version ID for a write in progress; empty if the store cannot promise one. */
-  default CompletionStage<Optional<String>> newVersionId() {
-    return CompletableFuture.completedStage(Optional.empty());
+  default Optional<String> newVersionId() {
+    return Optional.empty();
   }
 
   /**

@@ -21,7 +21,6 @@ import java.util.stream.Collectors;
  * The state of each rule's sender, as any node can tell it, and the requests for a resync.
  *
  * @param node the id of this node, by which a sender knows its own store
- * @param roleSupport completes if all nodes know rules with an IAM role
  * @param caughtUp completes once this node has all changes that were acknowledged before
  */
 public record Replications(
@@ -31,7 +30,6 @@ public record Replications(
     StrandedBuckets stranded,
     DestinationOwners owners,
     TargetFailures failures,
-    Supplier<CompletionStage<Void>> roleSupport,
     Supplier<CompletionStage<Void>> caughtUp,
     InstantSource clock) {
   /** A search has no time; an outage that holds it up is reported at least this often. */

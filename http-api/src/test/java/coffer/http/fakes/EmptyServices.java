@@ -75,13 +75,12 @@ public final class EmptyServices {
         Unreachable.of(Messages.class),
         new LongPolls(),
         new PrincipalBinding(ring),
-        () -> CompletableFuture.completedFuture(null),
         () -> CompletableFuture.completedFuture(null));
   }
 
   /** No access points. */
   public static AccessPoints points() {
-    return new AccessPoints(new MemoryKeyRing(), () -> CompletableFuture.completedFuture(null));
+    return new AccessPoints(new MemoryKeyRing());
   }
 
   /** No rule has sent anything. */
@@ -94,7 +93,6 @@ public final class EmptyServices {
         new StrandedBuckets(ring),
         new DestinationOwners(ring),
         new TargetFailures(ring, clock),
-        () -> CompletableFuture.completedStage(null),
         () -> CompletableFuture.completedStage(null),
         clock);
   }

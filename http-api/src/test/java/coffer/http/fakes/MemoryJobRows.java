@@ -47,11 +47,6 @@ public final class MemoryJobRows implements JobRows {
   }
 
   @Override
-  public CompletionStage<Void> requireReencryption() {
-    return CompletableFuture.completedStage(null);
-  }
-
-  @Override
   public long revision() {
     return rows.revision();
   }

@@ -24,7 +24,6 @@ final class QueueRowsTest {
               null,
               null,
               new PrincipalBinding(ring),
-              () -> CompletableFuture.completedStage(null),
               () -> CompletableFuture.completedStage(null)));
 
   private void create(String account, String name) {

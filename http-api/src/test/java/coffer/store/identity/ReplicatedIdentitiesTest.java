@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 final class ReplicatedIdentitiesTest {
@@ -125,8 +124,7 @@ final class ReplicatedIdentitiesTest {
 
   @Test
   void cachedKeyAndItsSessionEndAtTheExpiration() {
-    iam.importKeysWith(
-        new KeyImportHost(ACCOUNT, id -> false, () -> CompletableFuture.completedStage(null)));
+    iam.importKeysWith(new KeyImportHost(ACCOUNT, id -> false));
     var user = call("CreateUser", "UserName", "ann");
     call(
         "ImportAccessKey",

@@ -27,7 +27,6 @@ final class ReplicationsTest {
             null,
             null,
             null,
-            null,
             () -> CompletableFuture.failedStage(behind),
             InstantSource.system());
     var rule =

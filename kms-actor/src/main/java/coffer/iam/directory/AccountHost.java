@@ -9,19 +9,12 @@ public interface AccountHost {
   /** A store of one node, without buckets. */
   AccountHost ALONE =
       new AccountHost() {
-        @Override
-        public CompletionStage<Void> requireSupport() {
-          return CompletableFuture.completedStage(null);
-        }
 
         @Override
         public CompletionStage<Optional<String>> anyProperty(String account) {
           return CompletableFuture.completedStage(Optional.empty());
         }
       };
-
-  /** Completes if all nodes obey the records of accounts. */
-  CompletionStage<Void> requireSupport();
 
   /** Completes if the store can enforce a quota of the account as exactly as it promises. */
   default CompletionStage<Void> requireExactQuota(String account) {

@@ -115,10 +115,6 @@ public final class IamService {
    * this node. Fails with {@link IamException}.
    */
   public CompletionStage<Fields> perform(IamOperation operation, IamCall call) {
-    if (operation.name().equals(KeyImport.NAME)) {
-      authorize(operation, call);
-      return keyImport.support().get().thenCompose(supported -> run(operation, call));
-    }
     if (operation.area() == IamOperation.Area.TARGETS) {
       authorize(operation, call);
       return targets.perform(operation.name(), call);
@@ -135,17 +131,15 @@ public final class IamService {
   private CompletionStage<Fields> changeAccount(IamOperation operation, IamCall call) {
     authorize(operation, call);
     var host = directory.accounts().host();
-    return host.requireSupport()
-        .thenCompose(
-            supported ->
-                TenantLimitOperations.setsQuota(operation, call)
-                    ? host.requireExactQuota(new Tenants(directory.accounts()).id(call))
-                    : CompletableFuture.completedStage(supported))
-        .thenCompose(
-            supported ->
-                operation.name().equals(TenantDeletion.NAME)
-                    ? deletion.perform(call, step -> run(operation, step))
-                    : run(operation, call));
+    CompletionStage<Void> enforceable =
+        TenantLimitOperations.setsQuota(operation, call)
+            ? host.requireExactQuota(new Tenants(directory.accounts()).id(call))
+            : CompletableFuture.completedStage(null);
+    return enforceable.thenCompose(
+        _ ->
+            operation.name().equals(TenantDeletion.NAME)
+                ? deletion.perform(call, step -> run(operation, step))
+                : run(operation, call));
   }
 
   private void authorize(IamOperation operation, IamCall call) {

@@ -15,10 +15,8 @@ import java.util.stream.Stream;
  * The typed view of the key ring: keys and aliases as records. Rows: {@code key/<account>/<key
  * id>}, {@code alias/<account>/<name after alias/>}, and {@code store-key} for Coffer's own key.
  *
- * <p>Nodes of releases up to commit 7904da4 fail to list and rotate keys if one row below {@code
- * key/} has a spec or state that they do not know. Keys that they cannot read are therefore in rows
- * {@code key-v2/<account>/<key id>}, which those nodes replicate without reading them. What decides
- * this never changes in the life of a key.
+ * <p>Keys with a spec or a state that release 0.1.0 lacked are in rows {@code key-v2/<account>/<key
+ * id>}. What decides this never changes in the life of a key.
  */
 public final class KeyTable {
   private static final String STORE_KEY = "store-key";

@@ -8,9 +8,7 @@ import static coffer.iam.operation.IamFixture.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.iam.IamException;
 import coffer.iam.IamException.Code;
 import coffer.iam.record.AccessKey;
 import coffer.iam.record.Identity.Kind;
@@ -20,7 +18,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,9 +31,7 @@ final class KeyImportTest {
   private final IamFixture fixture = new IamFixture();
 
   KeyImportTest() {
-    fixture.iam.importKeysWith(
-        new KeyImportHost(
-            ACCOUNT, "of-file"::equals, () -> CompletableFuture.completedStage(null)));
+    fixture.iam.importKeysWith(new KeyImportHost(ACCOUNT, "of-file"::equals));
     fixture.createUser("ann");
   }
 
@@ -135,14 +130,5 @@ final class KeyImportTest {
     for (var caller : List.of(Principal.root("111111111111"), fixture.user("ann"))) {
       assertEquals(Code.AccessDenied, fixture.refused(caller, KeyImport.NAME, key("of-file")));
     }
-  }
-
-  @Test
-  void waitsForAllNodes() {
-    var old = new IamException(Code.ServiceUnavailable, "a node is old");
-    fixture.iam.importKeysWith(
-        new KeyImportHost(ACCOUNT, id -> false, () -> CompletableFuture.failedStage(old)));
-    assertEquals(Code.ServiceUnavailable, fixture.refused(KeyImport.NAME, key("app")));
-    assertTrue(fixture.iam.directory().accessKey("app").isEmpty());
   }
 }

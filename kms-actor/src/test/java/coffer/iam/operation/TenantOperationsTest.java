@@ -42,14 +42,9 @@ final class TenantOperationsTest {
   private final String acme = create("acme");
 
   private static final class Host implements AccountHost {
-    CompletionStage<Void> support = CompletableFuture.completedStage(null);
+
     CompletionStage<Void> exactness = CompletableFuture.completedStage(null);
     CompletionStage<Optional<String>> property = CompletableFuture.completedStage(Optional.empty());
-
-    @Override
-    public CompletionStage<Void> requireSupport() {
-      return support;
-    }
 
     @Override
     public CompletionStage<Void> requireExactQuota(String account) {
@@ -178,13 +173,6 @@ final class TenantOperationsTest {
     fixture.call(
         "UpdateAccountLimit", "AccountId", acme, "UserName", "BOB", "RequestsPerSecond", "none");
     assertEquals(Set.of(), accounts.known().restricted().keySet());
-  }
-
-  @Test
-  void nothingChangesWhileANodeWouldIgnoreIt() {
-    host.support = unavailable();
-    assertEquals(Code.ServiceUnavailable, fixture.refused("SuspendAccount", "AccountId", acme));
-    assertTrue(accounts.known().isActive(acme));
   }
 
   @Test

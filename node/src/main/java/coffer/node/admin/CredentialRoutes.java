@@ -1,11 +1,11 @@
 package coffer.node.admin;
 
 import coffer.admin.AdminApi;
+import coffer.admin.AdminCall;
 import coffer.admin.AdminException;
 import coffer.admin.AdminRoute;
 import coffer.node.cluster.credentials.Rotation;
-import coffer.node.cluster.status.ClusterStatus;
-import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The rotation of the generated root credentials, whose new secret is only in the data folders. */
@@ -21,34 +21,23 @@ public final class CredentialRoutes {
   /**
    * The new access key.
    *
-   * @param everywhere false if a node did not answer
+   * @param everywhere false if a node has not confirmed that it refuses the old one
    */
   public record Rotated(String accessKeyId, boolean everywhere) {}
 
   private CredentialRoutes() {}
 
+  /**
+   * @param allObey whether all nodes confirm that they obey the latest changes of keys; it blocks
+   */
   public static void addTo(
-      AdminApi api, Supplier<Rotation> rotation, Supplier<CompletionStage<ClusterStatus>> status) {
+      AdminApi api, Supplier<Rotation> rotation, Predicate<AdminCall> allObey) {
     api.add(
         ROTATE,
-        (_, _) ->
+        (_, call) ->
             switch (rotation.get()) {
-              case Rotation.Done(var accessKeyId) ->
-                  new Rotated(accessKeyId, allAnswer(status.get()));
+              case Rotation.Done(var accessKeyId) -> new Rotated(accessKeyId, allObey.test(call));
               case Rotation.Failed(var reason) -> throw AdminException.conflict(reason);
             });
-  }
-
-  /**
-   * Asked after the rotation, since credentials that have leaked cannot wait for a node. Blocks.
-   */
-  static boolean allAnswer(CompletionStage<ClusterStatus> status) {
-    return status
-        .handle(
-            (known, failure) ->
-                failure == null
-                    && known.nodes().stream().allMatch(node -> node.alive() && !node.slow()))
-        .toCompletableFuture()
-        .join();
   }
 }

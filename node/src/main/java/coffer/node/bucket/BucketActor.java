@@ -88,7 +88,7 @@ public final class BucketActor {
   public record OfferKey(String bucketId, String requester, SealedKey key, ActorRef<Reply> replyTo)
       implements Command, CborSerializable {}
 
-  /** A message about the sessions of a directory bucket. Release 0.3.0 cannot read any. */
+  /** A message about the sessions of a directory bucket. */
   public sealed interface OfSessions extends Command {}
 
   /** Issues a session whose creator is authorized; answered by {@link Issued}. */

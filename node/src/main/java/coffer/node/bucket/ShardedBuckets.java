@@ -126,10 +126,10 @@ public final class ShardedBuckets implements Buckets {
 
   @Override
   public CompletionStage<Optional<Bucket>> create(Bucket bucket) {
-    return index.requireSupport(bucket).thenCompose(supported -> createSupported(bucket));
+    return index.requireEnoughNodes(bucket).thenCompose(_ -> createAllowed(bucket));
   }
 
-  private CompletionStage<Optional<Bucket>> createSupported(Bucket bucket) {
+  private CompletionStage<Optional<Bucket>> createAllowed(Bucket bucket) {
     leases.drop(bucket.name());
     if (elsewhere(bucket.name())) {
       return index.createBucket(bucket);
@@ -145,10 +145,6 @@ public final class ShardedBuckets implements Buckets {
 
   @Override
   public CompletionStage<Optional<Bucket>> replace(Bucket changed) {
-    return index.requireSupport(changed).thenCompose(supported -> replaceSupported(changed));
-  }
-
-  private CompletionStage<Optional<Bucket>> replaceSupported(Bucket changed) {
     leases.drop(changed.name());
     if (heldElsewhere(changed.name()) || !actors.carries(changed)) {
       return settled(changed.name(), index.replaceBucket(changed));

@@ -35,12 +35,6 @@ public final class ShardedSessions implements Sessions {
     /** A node that reaches the actors of a zone; empty if that is this one's, or has no node. */
     Optional<SessionNode> ofZone(String zone);
 
-    /** Whether all have a release that knows sessions; earlier actors cannot read the messages. */
-    boolean upgraded();
-
-    /** Fails with a sentence unless they are {@link #upgraded}. */
-    CompletionStage<Void> requireUpgraded();
-
     /** Completes when this node has the identities that the region's leader had at the call. */
     CompletionStage<Void> caughtUp();
   }
@@ -56,7 +50,7 @@ public final class ShardedSessions implements Sessions {
 
   @Override
   public CompletionStage<Void> issue(String bucket, Session session) {
-    if (!nodes.upgraded() || silent.passBy(bucket)) {
+    if (silent.passBy(bucket)) {
       return unrecorded(bucket, session);
     }
     // No request waits to learn whether the actor is back.
@@ -84,20 +78,13 @@ public final class ShardedSessions implements Sessions {
 
   @Override
   public CompletionStage<Listing> list(Bucket bucket) {
-    return nodes
-        .requireUpgraded()
+    return nearActor(bucket.name())
+        .read(bucket.name())
         .thenCompose(
-            _ ->
-                nearActor(bucket.name())
-                    .read(bucket.name())
-                    .thenCompose(
-                        read ->
-                            ofAll(node -> gap(node, bucket.name(), read.recordId()))
-                                .thenApply(gaps -> listing(bucket, read, gaps)))
-                    .exceptionally(
-                        _ ->
-                            new Listing(
-                                List.of(), List.of("The bucket's actor does not answer."))));
+            read ->
+                ofAll(node -> gap(node, bucket.name(), read.recordId()))
+                    .thenApply(gaps -> listing(bucket, read, gaps)))
+        .exceptionally(_ -> new Listing(List.of(), List.of("The bucket's actor does not answer.")));
   }
 
   private static CompletionStage<Optional<String>> gap(Named node, String bucket, String recordId) {
@@ -141,8 +128,7 @@ public final class ShardedSessions implements Sessions {
   @Override
   public CompletionStage<List<String>> end(SessionScope scope) {
     return nodes
-        .requireUpgraded()
-        .thenCompose(_ -> nodes.caughtUp())
+        .caughtUp()
         .thenCompose(_ -> own.revocations().add(scope))
         .thenCompose(revocation -> ofAll(node -> unlessConfirmed(node, revocation)));
   }

@@ -5,7 +5,6 @@ import coffer.node.index.call.IndexCalls;
 import coffer.node.index.call.IndexClient;
 import coffer.node.index.call.IndexHandler;
 import coffer.node.index.call.MemberCallers;
-import coffer.node.index.call.OutdatedCallers;
 import coffer.node.index.call.SpreadReadHandler;
 import coffer.node.index.call.SpreadReads;
 import coffer.node.index.call.UncommittedBlobs;
@@ -25,7 +24,7 @@ import coffer.node.peer.DispatchedPeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerHandler;
-import coffer.node.peer.level.FeatureLevel;
+import coffer.node.peer.level.LevelCalls;
 import coffer.node.peer.level.LevelKeeper;
 import coffer.node.peer.level.Sighting;
 import coffer.node.peer.placement.ChosenGroup.Phase;
@@ -53,7 +52,7 @@ final class ClusterCalls {
   private static final Duration SCRUB_PAUSE =
       Duration.ofMillis(Long.getLong("coffer.index.scrub.ms", 600_000));
   private static final Duration TERM_TIMEOUT = Duration.ofMillis(400);
-  private static final Duration RISE_TIMEOUT = Duration.ofSeconds(5);
+
   private static final byte[] NOTHING = {};
 
   private final IndexNode.Cluster settings;
@@ -83,7 +82,8 @@ final class ClusterCalls {
     this.settings = settings;
     calls = new DispatchedPeerCalls(settings.calls(), answers);
     var region = Objects.requireNonNull(rows.get(BucketGroups.REGION));
-    members = new ReplicatedMembers(settings.self(), region, settings.addresses());
+    members =
+        new ReplicatedMembers(settings.self(), region, settings.addresses(), settings.level());
     bound.encryptEntries(rows, members.level());
     view = new ReplicatedView(members, members::chosen, region);
     members.onChange(_ -> view.refresh());
@@ -161,9 +161,7 @@ final class ClusterCalls {
                 IndexClient.Pauses.REAL,
                 System::nanoTime));
     client = made;
-    return uncommitted.attachedTo(
-        own.containsKey(GroupDirectory.OBJECTS) ? made : spread(made),
-        () -> members.level().reached(FeatureLevel.REVOCATION));
+    return uncommitted.attachedTo(own.containsKey(GroupDirectory.OBJECTS) ? made : spread(made));
   }
 
   private IndexCalls spread(IndexClient made) {
@@ -203,9 +201,7 @@ final class ClusterCalls {
             read -> made.readFollowing(GroupDirectory.OBJECTS, read),
             new IndexHandler(own, this::byRaftPeer));
     return Map.of(
-        IndexClient.PATH,
-            new MemberCallers(members::lists, new OutdatedCallers(members.level(), index)),
-        FeatureCheck.PATH, new FeatureCheck(),
+        IndexClient.PATH, new MemberCallers(members::lists, index),
         TermHandler.PATH, new TermHandler(logs),
         SnapshotHandler.PATH, transfers);
   }
@@ -270,12 +266,6 @@ final class ClusterCalls {
         .thenApply(answer -> TermHandler.decode(answer, voter));
   }
 
-  /** Fails unless all other nodes know the feature; see {@link FeatureCheck}. */
-  CompletionStage<Void> requireFeature(String feature) {
-    var others = members.all().stream().filter(this::isOther).toList();
-    return FeatureCheck.require(feature, members.level(), others, calls, RISE_TIMEOUT);
-  }
-
   /** Starts the background work: the scrubs of the rows, and the {@link LevelKeeper}. */
   void start(Map<String, IndexGroup> own, Map<String, IndexRows> ownRows, Runnable restart) {
 
@@ -303,12 +293,12 @@ final class ClusterCalls {
 
           @Override
           public CompletionStage<Integer> ask(Member member) {
-            return FeatureCheck.levelOf(member, calls);
+            return LevelCalls.ask(member, calls);
           }
 
           @Override
           public CompletionStage<?> note(List<Sighting> sightings) {
-            // Not through the client: the next leader may be of a release that lacks this call.
+            // Not through the client, since only this node has seen the answers.
             return region.carryOut(new IndexCall.NoteLevels(sightings), Optional.empty());
           }
         };

@@ -64,6 +64,7 @@ public final class IndexNode implements AutoCloseable {
    *
    * @param self this node as configured
    * @param addresses where the others are, also before this node's rows list them
+   * @param level follows the rows; the ports between nodes refuse whom it finds outdated
    * @param foundsRegion whether this node forms the region's group if it does not exist yet
    * @param foundsZone the same for its zone's group, as returned by {@link Announcement#send}
    * @param keptLogBytes limit of the log that a group keeps for replicas that catch up
@@ -73,6 +74,7 @@ public final class IndexNode implements AutoCloseable {
       PeerCalls calls,
       Member self,
       AddressBook addresses,
+      ClusterLevel level,
       boolean foundsRegion,
       boolean foundsZone,
       long keptLogBytes) {}
@@ -135,7 +137,7 @@ public final class IndexNode implements AutoCloseable {
             .<IndexCalls>map(others -> others.client(groups))
             .orElseGet(() -> new StandaloneCalls(groups));
     singleNodeZones = buckets.singleNodeZones();
-    index = new ReplicatedIndex(calls, groups, buckets, this::require);
+    index = new ReplicatedIndex(calls, groups, buckets);
     keyRing.attach(calls);
     view.attach(calls);
     groups.forEach(
@@ -322,19 +324,7 @@ public final class IndexNode implements AutoCloseable {
 
   /** Opens the rows of batch jobs; call it once. */
   public JobRows jobRows() {
-    return new ReplicatedJobRows(Objects.requireNonNull(rows.get(REGION)), calls, this::require);
-  }
-
-  /** Fails, with a sentence for the client, unless all nodes know access points. */
-  public CompletionStage<Void> requireAccessPoints() {
-    return require(FeatureCheck.ACCESS_POINTS);
-  }
-
-  /** Fails, with a sentence, unless all nodes know a feature of {@link FeatureCheck}. */
-  public CompletionStage<Void> require(String feature) {
-    return cluster
-        .map(others -> others.requireFeature(feature))
-        .orElseGet(() -> CompletableFuture.completedStage(null));
+    return new ReplicatedJobRows(Objects.requireNonNull(rows.get(REGION)), calls);
   }
 
   /** The feature level; a standalone node has that of its release. */
@@ -548,7 +538,7 @@ public final class IndexNode implements AutoCloseable {
 
   /** Adds and removes the members of the cluster. */
   public MemberChanges memberChanges() {
-    return new MemberChanges(calls, this::require);
+    return new MemberChanges(calls);
   }
 
   /** Forms and moves the groups on chosen nodes. */

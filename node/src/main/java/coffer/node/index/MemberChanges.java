@@ -6,16 +6,13 @@ import coffer.node.index.call.IndexReply;
 import coffer.node.peer.Member;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 
 /** The writes to the index by which nodes and zones enter and leave the cluster. */
 public final class MemberChanges {
   private final IndexCalls calls;
-  private final Function<String, CompletionStage<Void>> requireFeature;
 
-  MemberChanges(IndexCalls calls, Function<String, CompletionStage<Void>> requireFeature) {
+  MemberChanges(IndexCalls calls) {
     this.calls = calls;
-    this.requireFeature = requireFeature;
   }
 
   /** Writes this node's member row, as configured; returns the founder of its zone's group. */
@@ -30,19 +27,16 @@ public final class MemberChanges {
     return changeMember(new IndexCall.Leave(nodeId));
   }
 
-  /** Takes {@link #leave} back; false when there is no such node. Fails below feature level 4. */
+  /** Takes {@link #leave} back; false when there is no such node. */
   public CompletionStage<Boolean> stay(String nodeId) {
-    return requireFeature
-        .apply(FeatureCheck.STAYING)
-        .thenCompose(_ -> changeMember(new IndexCall.Stay(nodeId)));
+    return changeMember(new IndexCall.Stay(nodeId));
   }
 
-  /** See {@link IndexCall.CloseZone}; false if it has a bucket. Fails below feature level 5. */
+  /** See {@link IndexCall.CloseZone}; false if it has a bucket. */
   public CompletionStage<Boolean> closeZone(String zone, boolean closed) {
     var call = new IndexCall.CloseZone(closed);
-    return requireFeature
-        .apply(FeatureCheck.ZONE_REMOVAL)
-        .thenCompose(_ -> calls.call(BucketGroups.ofZone(zone), call, IndexReply.Flag.class))
+    return calls
+        .call(BucketGroups.ofZone(zone), call, IndexReply.Flag.class)
         .thenApply(IndexReply.Flag::value);
   }
 

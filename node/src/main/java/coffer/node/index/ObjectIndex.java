@@ -54,11 +54,10 @@ public interface ObjectIndex {
   CompletionStage<Optional<Bucket>> findBucket(String name);
 
   /**
-   * Fails, with a sentence for the client, unless all nodes can read a new or changed bucket, and
-   * the zone of a new one has {@linkplain SingleNodeZones enough nodes}. To be called first, since
-   * the bucket's actor may run on a node of an earlier release.
+   * Fails, with a sentence for the client, if the bucket does not exist yet and its zone has
+   * {@linkplain SingleNodeZones too few nodes}.
    */
-  CompletionStage<Void> requireSupport(Bucket changed);
+  CompletionStage<Void> requireEnoughNodes(Bucket wanted);
 
   /**
    * Creates the bucket in the group that takes new ones, whichever group it names. Returns empty if
@@ -110,8 +109,8 @@ public interface ObjectIndex {
   CompletionStage<Optional<String>> put(
       Bucket bucket, ObjectRecord record, WriteCondition condition);
 
-  /** Makes the id of a version that is put later. Fails while a leader might ignore it. */
-  CompletionStage<String> newVersionId(Instant now);
+  /** Makes the id of a version that is put later. */
+  String newVersionId(Instant now);
 
   /**
    * Appends an extent to the object under {@code draft}'s key if its size is {@code offset}, or
@@ -154,8 +153,7 @@ public interface ObjectIndex {
    * Deletes exactly the version that a lifecycle rule matched; fails with PreconditionFailed when
    * it has changed since.
    *
-   * @param condition the closest equivalent for leaders of earlier versions, which ignore {@code
-   *     judged}
+   * @param condition must hold too
    */
   CompletionStage<Objects.Deletion> expire(
       Bucket bucket,

@@ -1,7 +1,6 @@
 package coffer.node.index;
 
 import coffer.kms.envelope.ChecksumKey;
-import coffer.kms.stage.StageFailure;
 import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexCalls;
 import coffer.node.index.call.IndexReply;
@@ -26,7 +25,6 @@ import coffer.node.index.record.UploadRecord;
 import coffer.node.index.row.ExtentCodec;
 import coffer.node.index.row.ObjectVersion;
 import coffer.node.peer.placement.GroupDirectory;
-import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.acl.Acl;
 import coffer.store.bucket.Bucket;
@@ -52,7 +50,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Function;
 
 /**
  * The index over the cluster's Raft groups: directory buckets and their objects are in their zone's
@@ -64,7 +61,6 @@ record ReplicatedIndex(
     Map<String, IndexGroup> own,
     BucketGroups homes,
     BucketLookups names,
-    Function<String, CompletionStage<Void>> features,
     Quotas quotas,
     ExpiryListeners expiries)
     implements ObjectIndex {
@@ -75,26 +71,20 @@ record ReplicatedIndex(
 
   /**
    * @param own the groups that this node has a replica of
-   * @param features fails unless all nodes know a feature, see {@link FeatureCheck}
    */
-  ReplicatedIndex(
-      IndexCalls calls,
-      Map<String, IndexGroup> own,
-      BucketGroups homes,
-      Function<String, CompletionStage<Void>> features) {
+  ReplicatedIndex(IndexCalls calls, Map<String, IndexGroup> own, BucketGroups homes) {
     this(
         calls,
         Map.copyOf(own),
         homes,
         new BucketLookups(calls),
-        features,
         homes.quotas(calls, own),
         new ExpiryListeners());
   }
 
   @Override
   public ObjectIndex by(Origin origin) {
-    return new ReplicatedIndex(calls.by(origin), own, homes, names, features, quotas, expiries);
+    return new ReplicatedIndex(calls.by(origin), own, homes, names, quotas, expiries);
   }
 
   /**
@@ -107,11 +97,6 @@ record ReplicatedIndex(
     } catch (StoreException refusal) {
       return CompletableFuture.failedFuture(refusal);
     }
-  }
-
-  /** Completes if all nodes know what to do with the headers of a write. */
-  private CompletionStage<Void> supported(Map<String, String> headers) {
-    return Provenance.of(headers).isPresent() ? features.apply(FeatureCheck.IMPORTS) : NOTHING;
   }
 
   private CompletionStage<Void> change(Bucket bucket, IndexCall.Write call) {
@@ -149,17 +134,14 @@ record ReplicatedIndex(
   }
 
   @Override
-  public CompletionStage<Void> requireSupport(Bucket changed) {
-    var refusal = homes.singleNodeZones().refusal(changed.name());
-    if (refusal.isEmpty() && !BucketFeatures.hasDocuments(changed)) {
+  public CompletionStage<Void> requireEnoughNodes(Bucket wanted) {
+    var refusal = homes.singleNodeZones().refusal(wanted.name());
+    if (refusal.isEmpty()) {
       return NOTHING;
     }
-    return findBucket(changed.name())
+    return findBucket(wanted.name())
         .thenCompose(
-            present ->
-                present.isEmpty() && refusal.isPresent()
-                    ? CompletableFuture.<Void>failedStage(refusal.get())
-                    : BucketFeatures.added(present, changed).map(features).orElse(NOTHING));
+            present -> present.isEmpty() ? CompletableFuture.failedStage(refusal.get()) : NOTHING);
   }
 
   @Override
@@ -182,9 +164,7 @@ record ReplicatedIndex(
 
   @Override
   public CompletionStage<List<Bucket>> allBuckets(String after, int limit) {
-    return features
-        .apply(FeatureCheck.JOBS)
-        .thenCompose(supported -> BucketLists.all(calls, homes, after, limit));
+    return BucketLists.all(calls, homes, after, limit);
   }
 
   @Override
@@ -201,32 +181,20 @@ record ReplicatedIndex(
   public CompletionStage<Optional<String>> put(
       Bucket bucket, ObjectRecord record, WriteCondition condition) {
     var put = new IndexCall.Put(bucket, record, condition);
-    var supported = supported(record.info().headers());
-    return supported == NOTHING ? put(put) : supported.thenCompose(all -> put(put));
-  }
-
-  @Override
-  public CompletionStage<String> newVersionId(Instant now) {
-    long tail = ThreadLocalRandom.current().nextLong();
-    return features
-        .apply(FeatureCheck.PROMISED_VERSIONS)
-        .thenApply(_ -> ObjectVersion.next(now, 0, tail, false).id());
-  }
-
-  private CompletionStage<Optional<String>> put(IndexCall.Put put) {
-    var bucket = put.bucket();
     return bucket.versioning().isEmpty()
         ? change(bucket, put).thenApply(done -> Optional.empty())
         : call(bucket, put, IndexReply.Stored.class).thenApply(IndexReply.Stored::versionId);
   }
 
   @Override
+  public String newVersionId(Instant now) {
+    return ObjectVersion.next(now, 0, ThreadLocalRandom.current().nextLong(), false).id();
+  }
+
+  @Override
   public CompletionStage<Void> importMarker(
       Bucket bucket, String key, Provenance marker, Optional<String> deletionDenial) {
-    return features
-        .apply(FeatureCheck.IMPORTS)
-        .thenCompose(
-            all -> change(bucket, new IndexCall.ImportMarker(bucket, key, marker, deletionDenial)));
+    return change(bucket, new IndexCall.ImportMarker(bucket, key, marker, deletionDenial));
   }
 
   @Override
@@ -373,29 +341,16 @@ record ReplicatedIndex(
     return info(bucket, new IndexCall.Lock(bucket, key, versionId, change));
   }
 
-  /** A leader of an earlier release refuses the call; then the answer says so. */
   @Override
   public CompletionStage<Optional<ObjectInfo>> reencrypt(
       Bucket bucket, String key, Optional<String> versionId, NewKeys keys, boolean despiteLock) {
-    return info(
-            bucket, new IndexCall.Reencrypt(bucket, key, versionId, keys, Optional.of(despiteLock)))
-        .exceptionallyCompose(
-            failure ->
-                StageFailure.cause(failure) instanceof StoreException refused
-                        && refused.failure() == Failure.INTERNAL
-                    ? features
-                        .apply(FeatureCheck.BUCKET_DOCUMENTS)
-                        .thenCompose(all -> CompletableFuture.failedFuture(refused))
-                    : CompletableFuture.failedFuture(failure));
+    return info(bucket, new IndexCall.Reencrypt(bucket, key, versionId, keys, despiteLock));
   }
 
   @Override
   public CompletionStage<Optional<StreamPage>> streams(StreamOwner owner, int afterNumber) {
     var list = new IndexCall.ListStreams(owner, afterNumber, Optional.empty());
-    return features
-        .apply(FeatureCheck.REENCRYPTION)
-        .thenCompose(_ -> call(owner.bucket(), list, IndexReply.Streams.class))
-        .thenApply(IndexReply.Streams::page);
+    return call(owner.bucket(), list, IndexReply.Streams.class).thenApply(IndexReply.Streams::page);
   }
 
   @Override
@@ -447,8 +402,7 @@ record ReplicatedIndex(
 
   @Override
   public CompletionStage<Void> createUpload(Bucket bucket, UploadRecord record) {
-    return supported(record.upload().headers())
-        .thenCompose(all -> change(bucket, new IndexCall.CreateUpload(bucket, record)));
+    return change(bucket, new IndexCall.CreateUpload(bucket, record));
   }
 
   @Override
@@ -466,7 +420,7 @@ record ReplicatedIndex(
   @Override
   public CompletionStage<Void> putPart(
       Bucket bucket, String key, String uploadId, Extent part, List<Checksum> others) {
-    return change(bucket, new IndexCall.PutPart(bucket, key, uploadId, part, Optional.of(others)));
+    return change(bucket, new IndexCall.PutPart(bucket, key, uploadId, part, others));
   }
 
   @Override
@@ -516,10 +470,7 @@ record ReplicatedIndex(
   @Override
   public CompletionStage<List<Garbage>> garbage(String group, Instant from, int limit) {
     return calls
-        .call(
-            group,
-            new IndexCall.OldestGarbage(limit, Optional.of(from)),
-            IndexReply.GarbageRuns.class)
+        .call(group, new IndexCall.OldestGarbage(limit, from), IndexReply.GarbageRuns.class)
         .thenApply(IndexReply.GarbageRuns::runs);
   }
 

@@ -12,21 +12,16 @@ import coffer.store.job.JobRows;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
 
 /** The rows of batch jobs in the region's group. */
 final class ReplicatedJobRows implements JobRows {
   private final IndexCalls calls;
-  private final Function<String, CompletionStage<Void>> supported;
+
   private final AtomicLong revision = new AtomicLong();
 
-  /**
-   * @param supported fails, with a sentence for the client, unless all nodes know a feature
-   */
-  ReplicatedJobRows(
-      IndexRows stored, IndexCalls calls, Function<String, CompletionStage<Void>> supported) {
+  ReplicatedJobRows(IndexRows stored, IndexCalls calls) {
     this.calls = calls;
-    this.supported = supported;
+
     stored.onApply(
         changes -> {
           if (changes.touches(RowKeys.JOB)) {
@@ -49,14 +44,7 @@ final class ReplicatedJobRows implements JobRows {
   }
 
   private <R extends IndexReply> CompletionStage<R> call(IndexCall call, Class<R> reply) {
-    return supported
-        .apply(FeatureCheck.JOBS)
-        .thenCompose(_ -> calls.call(BucketGroups.REGION, call, reply));
-  }
-
-  @Override
-  public CompletionStage<Void> requireReencryption() {
-    return supported.apply(FeatureCheck.REENCRYPTION);
+    return calls.call(BucketGroups.REGION, call, reply);
   }
 
   @Override

@@ -14,7 +14,6 @@ import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.Roster;
 import coffer.node.peer.level.ClusterLevel;
-import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.level.Levels;
 import coffer.node.peer.placement.ChosenGroups;
 import coffer.node.peer.placement.GroupDirectory;
@@ -44,15 +43,17 @@ final class ReplicatedMembers implements Members {
   private volatile GroupDirectory groups = GroupDirectory.of(List.of());
   private volatile ChosenGroups chosen = ChosenGroups.NONE;
 
-  private final ClusterLevel level = new ClusterLevel();
+  private final ClusterLevel level;
   private Levels levels = Levels.NONE;
 
   /**
    * Loads the rows and follows later changes.
    *
    * @param self this node as configured; only its state is taken from the rows
+   * @param level is kept up to date from now on
    */
-  ReplicatedMembers(Member self, IndexRows stored, AddressBook addresses) {
+  ReplicatedMembers(Member self, IndexRows stored, AddressBook addresses, ClusterLevel level) {
+    this.level = level;
     configured = self;
     this.addresses = addresses;
     this.stored = stored;
@@ -85,7 +86,6 @@ final class ReplicatedMembers implements Members {
     }
     if (ours.isEmpty() && ofGroups == null) {
       if (ofLevels != null) {
-        publishRoster(rows.keySet());
         level.become(levels.among(rows.keySet()));
       }
       return;
@@ -106,8 +106,8 @@ final class ReplicatedMembers implements Members {
   private void publishRoster(Set<String> nodeIds) {
     if (nodeIds.contains(configured.nodeId())) {
       var position = stored.applied();
-      boolean enforced = levels.cluster() >= FeatureLevel.REVOCATION.number();
-      addresses.rosters().applied(new Roster(position.term(), position.index(), nodeIds, enforced));
+
+      addresses.rosters().applied(new Roster(position.term(), position.index(), nodeIds));
     }
   }
 

@@ -60,11 +60,8 @@ public final class StoredObjects implements Objects {
   }
 
   @Override
-  public CompletionStage<Optional<String>> newVersionId() {
-    return index
-        .newVersionId(streams.clock().instant())
-        .thenApply(Optional::of)
-        .exceptionally(_ -> Optional.empty());
+  public Optional<String> newVersionId() {
+    return Optional.of(index.newVersionId(streams.clock().instant()));
   }
 
   @Override

@@ -100,7 +100,7 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
         throw new IllegalArgumentException("body too long: " + body.length + " bytes");
       }
       if (!gate.admitsCallTo(to.nodeId(), path)) {
-        return CompletableFuture.failedFuture(notAMember(to));
+        return CompletableFuture.failedFuture(notAdmitted(to));
       }
       if (Timeline.current() == null) {
         return start(link(to), latest, path, body, timeout, array);
@@ -165,7 +165,7 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
   public InputStream open(Member to, String path, byte[] body, Duration timeout) {
     requirePath(path);
     if (!gate.admitsCallTo(to.nodeId(), path)) {
-      throw notAMember(to);
+      throw notAdmitted(to);
     }
     var exchange = exchange(link(to), Traffic.STREAMS, timeout);
     var begun = new CompletableFuture<Void>();
@@ -177,9 +177,12 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
     }
   }
 
-  private static PeerException notAMember(Member to) {
-    return new PeerException(
-        PeerException.Kind.UNREACHED, 0, "node " + to.nodeId() + " is not a member of the cluster");
+  private PeerException notAdmitted(Member to) {
+    var why =
+        gate.outdated().test(to.nodeId())
+            ? " last ran a release that is too old for this cluster"
+            : " is not a member of the cluster";
+    return new PeerException(PeerException.Kind.UNREACHED, 0, "node " + to.nodeId() + why);
   }
 
   private PeerLink link(Member to) {

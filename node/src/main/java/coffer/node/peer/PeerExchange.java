@@ -226,8 +226,8 @@ final class PeerExchange {
     var message =
         new String(answering.readBody(new byte[(int) head.length()]), StandardCharsets.UTF_8);
     end(answering, head.lasting());
-    if (message.equals(PeerGate.NOT_A_MEMBER)) {
-      // No handler has seen the call, and callers take some refusals for signs of an older release.
+    if (message.equals(PeerGate.NOT_A_MEMBER) || message.equals(PeerGate.OUTDATED)) {
+      // No handler has seen the call, so it may be repeated.
       throw new PeerException(Kind.UNREACHED, head.status(), message);
     }
     throw new PeerException(Kind.REFUSED, head.status(), message);

@@ -155,7 +155,7 @@ public final class PeerServer implements AutoCloseable {
     return failure instanceof PeerException && PeerGate.NOT_A_MEMBER.equals(failure.getMessage());
   }
 
-  /** Whether a call failed because the node is of a release without it, or is still starting. */
+  /** Whether a call failed because the node is still starting, or its release lacks the call. */
   public static boolean saysNoHandler(Throwable failure) {
     return PeerException.hasStatus(failure, HttpResponseStatus.SERVICE_UNAVAILABLE.code())
         && NO_HANDLER.equals(StageFailure.cause(failure).getMessage());
@@ -184,6 +184,9 @@ public final class PeerServer implements AutoCloseable {
         return new Turned(HttpResponseStatus.FORBIDDEN, FENCED, true);
       }
       if (!mayCall(known.get(), path)) {
+        if (gate.outdated().test(known.get().node())) {
+          return new Turned(HttpResponseStatus.SERVICE_UNAVAILABLE, PeerGate.OUTDATED, true);
+        }
         if (refusedNodes.size() < REFUSED_NODES_MAX) {
           refusedNodes.add(known.get().node());
         }

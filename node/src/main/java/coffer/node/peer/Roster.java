@@ -1,16 +1,18 @@
 package coffer.node.peer;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Set;
 
-/**
- * The ids of the cluster's members as of one applied entry of the region's log.
- *
- * @param enforced whether the cluster had the feature level at which all nodes exchange rosters.
- *     Below it, a node cannot tell a removed peer from one that joined while it was down.
- */
-public record Roster(long term, long index, Set<String> nodeIds, boolean enforced) {
+/** The ids of the cluster's members as of one applied entry of the region's log. */
+public record Roster(long term, long index, Set<String> nodeIds) {
   public Roster {
     nodeIds = Set.copyOf(nodeIds);
+  }
+
+  /** Release 0.5.0 ignores a roster that is sent without this. */
+  @JsonProperty
+  boolean enforced() {
+    return true;
   }
 
   public boolean lists(String nodeId) {

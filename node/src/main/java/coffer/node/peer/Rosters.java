@@ -53,7 +53,7 @@ public final class Rosters {
   /** Whether the node is known not to be a member. */
   public boolean excludes(String nodeId) {
     var roster = newest();
-    return roster != null && roster.enforced() && !roster.lists(nodeId);
+    return roster != null && !roster.lists(nodeId);
   }
 
   private @Nullable Roster newest() {

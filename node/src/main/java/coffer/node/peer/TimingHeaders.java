@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The headers by which a traced request learns of the drives of other nodes. Its calls carry {@link
  * #ASK} with its id, and their answers {@link #TELL} with {@code WORK,NANOS,OUTCOME,DRIVE} for each
- * drive, joined by {@code ;}. Releases up to 0.3.0 ignore the first and do not send the second.
+ * drive, joined by {@code ;}.
  */
 final class TimingHeaders {
   static final String ASK = "Coffer-Trace";

@@ -6,7 +6,7 @@ import java.util.Set;
 
 /**
  * The kinds of calls between nodes. Each has its own connections to each node, so that no kind
- * waits for another. The path tells the kind, since earlier releases send nothing else.
+ * waits for another. The path tells the kind.
  */
 public enum Traffic {
   /** The questions by which a node is judged. */
@@ -39,10 +39,16 @@ public enum Traffic {
   /** Answers of any length, whatever their path. */
   STREAMS(32, 512);
 
-  /** The path of a probe. Earlier releases refuse it, which is an answer too. */
+  /** The path of a probe. A refusal is an answer too. */
   public static final String PING = "/ping";
 
   static final String GREET = "/greet";
+
+  /** The question for a node's feature level. */
+  public static final String LEVEL = "/features/level";
+
+  /** The exact paths by which nodes find each other and learn whether they can work together. */
+  static final Set<String> OF_ANY_RELEASE = Set.of(GREET, LEVEL);
 
   /**
    * The exact paths that a node may call without being a member. On the path of the region's index,

@@ -25,9 +25,9 @@
  *       cluster, unless it is an {@link UnauthenticatedHandler} ({@link PeerServer}, C11).
  *   <li>Membership is checked for each call, and on the ports of Raft and Pekko for each TLS
  *       record, so a removal also ends the use of open connections ({@link PeerGate}, {@link
- *       RevocableTls}, C5e). The newest known roster decides who is a member, from feature level 5
- *       on ({@link Rosters}). Only the few paths that a node needs to join are open to others
- *       ({@link Traffic}).
+ *       RevocableTls}, C5e). The newest known roster decides who is a member ({@link Rosters}).
+ *       Only the few paths that a node needs to join are open to others ({@link Traffic}). A member
+ *       whose release is too old is refused in the same way.
  *   <li>Each kind of {@link Traffic} has its own connections, so status and index calls never wait
  *       for those of chunks (G5b).
  *   <li>A late call does not make a node count as down. It counts as silent only when it has
@@ -38,9 +38,8 @@
  *       {@link PeerServer}).
  * </ol>
  *
- * <p>The status 503 alone does not show that a node runs an earlier release. A server also answers
- * with it while it is starting, when it has no memory for a body, and when it does not know the
- * caller as a member. {@link PeerServer#saysNoHandler} rules out the last two.
+ * <p>A server answers with the status 503 while it is starting, when it has no memory for a body,
+ * and when its gate refuses the caller. {@link PeerServer#saysNoHandler} rules out the last two.
  *
  * <p>Begin with {@link Member}, {@link PeerCalls} and {@link PeerHandler}, which are all that most
  * callers need. The client is {@link HttpPeerCalls}, with a {@code PeerExchange} for each call. The

@@ -1,6 +1,8 @@
 package coffer.node.rekey;
 
 import coffer.admin.AdminApi;
+import coffer.admin.AdminCall;
+import coffer.admin.AdminException;
 import coffer.admin.AdminRoute;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +74,16 @@ public final class RekeyRoutes {
                 .orElse(new Retirement(null, 0, 0)));
     api.add(SYNCHRONIZE, (_, _) -> steps.synchronize());
     api.addStream(STEP, (step, call, lines) -> steps.take(step, new Reporter(call, lines)));
+  }
+
+  /** Whether every node confirms that it obeys all changes of keys so far. Blocks. */
+  public static boolean allObeyKeyRing(AdminCall call) {
+    try {
+      call.nodes().forEach(node -> call.ask(node, SYNCHRONIZE, AdminRoute.NONE));
+      return true;
+    } catch (AdminException unconfirmed) {
+      return false;
+    }
   }
 
   private static void lead(Rekeying rekeying, boolean dryRun) {

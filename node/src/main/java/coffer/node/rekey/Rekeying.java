@@ -3,7 +3,6 @@ package coffer.node.rekey;
 import coffer.admin.AdminException;
 import coffer.kms.ring.KeyState;
 import coffer.node.cluster.status.ActivityText;
-import coffer.node.index.FeatureCheck;
 import coffer.node.rekey.NodeSteps.Action;
 import coffer.node.rekey.RekeyEvent.Kind;
 import coffer.node.rekey.Run.Stage;
@@ -155,9 +154,9 @@ final class Rekeying {
         : new Findings();
   }
 
-  /** Checks that all nodes can take part. Returns what has to be done to the root key first. */
+  /** Checks that all nodes answer. Returns what has to be done to the root key first. */
   private Optional<String> prepare() {
-    own.index().require(FeatureCheck.KEY_STATE).toCompletableFuture().join();
+
     var standings = nodes.synchronize().values();
     stored = runs.find(leak);
     var fingerprint = own.rootKey().fingerprint();

@@ -54,6 +54,7 @@ import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.placement.BucketHome;
 import coffer.node.peer.tls.OperatorCertificate;
 import coffer.node.rekey.NodeSteps;
+import coffer.node.rekey.RekeyRoutes;
 import coffer.node.rekey.Runs;
 import coffer.node.runtime.clock.Intervals;
 import coffer.node.runtime.pace.Pacing;
@@ -194,7 +195,7 @@ final class ClientServices {
     pacing.watchTraffic(() -> traffic.received() + traffic.sent());
     var admin = keys.dependencies().admin();
     IamDelegation.addTo(admin, keys.dependencies().iam());
-    CredentialRoutes.addTo(admin, keys::rotateRootCredentials, health::status);
+    CredentialRoutes.addTo(admin, keys::rotateRootCredentials, RekeyRoutes::allObeyKeyRing);
     var authority = NodeAuthority.addTo(admin, settings, base, rootKey, mirrors);
     var rekey = new NodeRekey(settings, base, keys, rootKey, authority, quarantine);
     KeyExports.addTo(
@@ -297,7 +298,7 @@ final class ClientServices {
                     endpoint.regionAliases()),
                 notifications,
                 queues.queues().with(principals),
-                new AccessPoints(index.keyRing(), index::requireAccessPoints, principals),
+                new AccessPoints(index.keyRing(), principals),
                 fileSystems(),
                 load,
                 jobs));

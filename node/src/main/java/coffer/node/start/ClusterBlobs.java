@@ -1,36 +1,27 @@
 package coffer.node.start;
 
 import coffer.node.config.UpkeepSettings;
-import coffer.node.index.FeatureCheck;
 import coffer.node.index.IndexNode;
-import coffer.node.peer.PeerCalls;
 import coffer.node.storage.coded.LayoutBlobStore;
 import coffer.node.storage.disk.DamageReports;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.node.storage.replica.ChunkCalls;
 import coffer.node.storage.replica.ChunkHandler;
-import coffer.node.storage.replica.FileSupport;
 import coffer.node.storage.replica.MinRedundancy;
 
 /** The blob store of a clustered node, and the server for the chunk calls of other nodes. */
-record ClusterBlobs(LayoutBlobStore store, ChunkHandler handler, FileSupport files) {
+record ClusterBlobs(LayoutBlobStore store, ChunkHandler handler) {
 
   static ClusterBlobs of(
       IndexNode index,
       LocalBlobs disk,
-      PeerCalls peers,
       ChunkCalls calls,
       DamageReports repair,
       UpkeepSettings upkeep) {
-    var files =
-        new FileSupport(
-            node -> FeatureCheck.ask(node, peers, FeatureCheck.BLOB_FILES),
-            index.view(),
-            index.level());
     var store =
         new LayoutBlobStore(
-            disk, calls, index.view(), files, repair, new MinRedundancy(upkeep.minRedundancy()));
+            disk, calls, index.view(), repair, new MinRedundancy(upkeep.minRedundancy()));
     store.onPlaced(index::placed);
-    return new ClusterBlobs(store, ChunkHandler.over(disk, repair), files);
+    return new ClusterBlobs(store, ChunkHandler.over(disk, repair));
   }
 }

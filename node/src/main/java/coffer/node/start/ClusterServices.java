@@ -55,7 +55,7 @@ final class ClusterServices implements AutoCloseable {
 
   private static final Duration KNOWN_PAUSE = Duration.ofMillis(50);
   private static final Duration CATCH_UP_PAUSE = Duration.ofMillis(100);
-  private static final Duration LAYOUTS_PAUSE = Duration.ofSeconds(2);
+
   private static final Duration ROLE_PAUSE = Duration.ofSeconds(1);
   private static final Duration RENEWAL_PAUSE =
       Duration.ofMillis(Long.getLong("coffer.tls.renewal.ms", 600_000));
@@ -123,7 +123,7 @@ final class ClusterServices implements AutoCloseable {
     announcer = new Announcer(peering, index, workers);
     adopted =
         new AdoptedPieces(settings.data(), disk, healing.copies(), pacing.throttle(Work.REPAIR));
-    blobs = ClusterBlobs.of(index, disk, peering.calls(), chunkCalls, healing, settings.upkeep());
+    blobs = ClusterBlobs.of(index, disk, chunkCalls, healing, settings.upkeep());
     health =
         new NodeHealth(
             new NodeHealth.Parts(
@@ -156,7 +156,7 @@ final class ClusterServices implements AutoCloseable {
   private void start() {
     var server = peering.server();
     index.handlers().forEach(server::register);
-    // First: without it, this node would pass for one of an earlier release.
+
     healing.handlers().forEach(server::register);
     server.register("/" + ChunkHandler.PREFIX, blobs.handler());
     server.register(ListHandler.PATH, GroupBlobLists.handler(index));
@@ -196,7 +196,6 @@ final class ClusterServices implements AutoCloseable {
         .quietly()
         .wake();
 
-    workers.every(LAYOUTS_PAUSE, "asking for the layouts of blobs", blobs.files()::check);
     workers.every(Duration.ofMinutes(1), "abandoning idle blobs", blobs.handler()::expireIdle);
     // Rows that catch up may show where a copy of this node has run meanwhile.
     events.onMembers(_ -> announcer.review());

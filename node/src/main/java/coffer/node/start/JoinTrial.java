@@ -28,6 +28,7 @@ final class JoinTrial {
    */
   static void run(OpenedFolder opened, PeerEndpoint peering, ActorSystem<?> system) {
     var settings = opened.settings();
+    PeerReleases.requireSupported(peering.others(), peering.calls());
     EssentialSettings.of(settings).requireSameAs(peering.others(), peering.calls());
     requireFree(peering.self().host(), peering.self().raftPort());
     tryClientSettings(settings, opened.folder(), opened.clock());

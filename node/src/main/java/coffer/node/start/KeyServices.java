@@ -38,7 +38,6 @@ import coffer.node.config.DataFolder;
 import coffer.node.config.Exposure;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.StartException;
-import coffer.node.index.FeatureCheck;
 import coffer.node.object.lifecycle.LockedObjectKeys;
 import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.placement.Scope;
@@ -189,10 +188,7 @@ final class KeyServices {
             settings.region());
     var ofFile = root.map(RootUser::identities).orElse(configured);
     iam.importKeysWith(
-        new KeyImportHost(
-            settings.account(),
-            id -> ofFile.accessKey(id).isPresent(),
-            () -> index.require(FeatureCheck.IMPORTED_KEYS)));
+        new KeyImportHost(settings.account(), id -> ofFile.accessKey(id).isPresent()));
     uses = new KeyUses(index.keyRing(), iam.directory(), clock, settings.region());
     tls =
         base.authority()

@@ -146,7 +146,7 @@ final class MemberStart {
     return new JoinReply(
         authority.certificate(),
         authority.exportKey(),
-        RootKeyShare.of(settings.rootKey(), folder.path()).forAnyRelease(opened.rootKey()),
+        RootKeyShare.of(settings.rootKey(), folder.path()),
         opened.secrets().savedCredentials(),
         index.members().map(Members::all).orElse(List.of()));
   }

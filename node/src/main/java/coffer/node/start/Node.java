@@ -297,7 +297,8 @@ public final class Node implements AutoCloseable {
     parts.require(rootKey);
     UserPolicyReview.run(settings.accounts(), folder.path());
     secrets.requireUsable();
-    folder.closeToEarlierReleases(() -> UpgradeTrial.run(settings, folder, several, clock));
+    folder.closeToEarlierReleases(
+        () -> UpgradeTrial.run(settings, folder, rootKey, several, clock));
     secrets.moveOffDrive(rootKey);
     if (folder.path().equals(folder())) {
       home.changeOthers(other -> secrets.clear(other, rootKey));

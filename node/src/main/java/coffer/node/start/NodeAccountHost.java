@@ -8,7 +8,6 @@ import coffer.kms.key.KeyHolds;
 import coffer.kms.ring.KeyTable;
 import coffer.kms.stage.Reason;
 import coffer.kms.stage.StageFailure;
-import coffer.node.index.FeatureCheck;
 import coffer.node.index.IndexNode;
 import coffer.store.Failure;
 import coffer.store.StoreException;
@@ -22,11 +21,6 @@ import java.util.stream.Collectors;
 /** What the index knows for the management of accounts. */
 record NodeAccountHost(IndexNode index, KeyHolds holds) implements AccountHost {
   private static final String UNLISTED = "The account's buckets cannot be listed: ";
-
-  @Override
-  public CompletionStage<Void> requireSupport() {
-    return orUnavailable(index.require(FeatureCheck.ACCOUNTS), "");
-  }
 
   @Override
   public CompletionStage<Void> requireExactQuota(String account) {
@@ -74,7 +68,7 @@ record NodeAccountHost(IndexNode index, KeyHolds holds) implements AccountHost {
 
   /** One for a bucket of another account would keep that bucket from ever being deleted. */
   private Optional<String> anyAccessPoint(String account) {
-    return new AccessPoints(index.keyRing(), index::requireAccessPoints)
+    return new AccessPoints(index.keyRing())
         .list(account, "")
         .findFirst()
         .map(point -> "the access point " + point.name());

@@ -11,7 +11,6 @@ import coffer.node.cluster.status.TrustHealth;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.folder.mirror.Mirrors;
-import coffer.node.index.FeatureCheck;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
@@ -97,10 +96,9 @@ final class NodeAuthority {
     }
     try {
       base.index().caughtUpWithoutObjects().toCompletableFuture().join();
-      base.index().require(FeatureCheck.AUTHORITY_ROTATION).toCompletableFuture().join();
+
     } catch (CompletionException failed) {
-      throw AdminException.unavailable(
-          "a rotation needs a quorum, and release 0.5.0 on all nodes: " + Reason.of(failed));
+      throw AdminException.unavailable("a rotation needs a quorum: " + Reason.of(failed));
     }
   }
 

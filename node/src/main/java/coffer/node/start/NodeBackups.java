@@ -73,7 +73,7 @@ final class NodeBackups {
   /** Those of other nodes are known by their access points. */
   private static List<String> servedFolders(NodeConfiguration settings, IndexNode index) {
     var places = new TreeMap<String, String>();
-    new AccessPoints(index.keyRing(), index::requireAccessPoints)
+    new AccessPoints(index.keyRing())
         .list(settings.account(), "")
         .forEach(point -> point.fileSystem().ifPresent(name -> places.put(name, "another node")));
     settings.fileSystems().forEach((name, path) -> places.put(name, path.toString()));

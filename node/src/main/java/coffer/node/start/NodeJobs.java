@@ -3,7 +3,6 @@ package coffer.node.start;
 import coffer.http.Gateway;
 import coffer.http.batch.JobRunner;
 import coffer.metrics.Metrics;
-import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.placement.Scope;
 import coffer.node.runtime.pace.Pacing;
 import coffer.node.runtime.pace.Work;
@@ -37,9 +36,7 @@ final class NodeJobs {
             gateway.forJobs(),
             Materializer.matFromSystem(base.system()),
             pacing.throttle(Work.JOB)::take,
-            () ->
-                index.index().leads(new Scope.Region().id())
-                    && index.level().reached(FeatureLevel.JOBS),
+            () -> index.index().leads(new Scope.Region().id()),
             crashes,
             base.time().dates());
     runner.register(metrics);

@@ -4,7 +4,6 @@ import coffer.iam.record.AccountQuota;
 import coffer.iam.record.AccountUse;
 import coffer.node.index.IndexNode;
 import coffer.node.index.quota.Quotas;
-import coffer.node.peer.level.FeatureLevel;
 import coffer.store.account.Accounts;
 import coffer.store.account.ReplicatedAccounts;
 import coffer.store.bucket.Quota;
@@ -27,8 +26,7 @@ final class NodeQuotas {
 
   static void start(IndexNode index, ReplicatedAccounts accounts, Workers tasks) {
     var quotas = index.index().quotas();
-    quotas.start(
-        new NodeQuotas(accounts)::current, () -> index.level().reached(FeatureLevel.PARTITIONS));
+    quotas.start(new NodeQuotas(accounts)::current);
     accounts
         .directory()
         .countUseWith(

@@ -6,13 +6,11 @@ import coffer.node.bucket.SessionNode;
 import coffer.node.bucket.ShardedSessions;
 import coffer.node.bucket.ShardedSessions.Named;
 import coffer.node.cluster.status.StatusPage;
-import coffer.node.index.FeatureCheck;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.DispatchedPeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
-import coffer.node.peer.level.FeatureLevel;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.session.RevocationRows;
@@ -63,16 +61,6 @@ record NodeSessions(IndexNode index, Members members, PeerCalls calls, SessionNo
     return zone.equals(members.self().zone())
         ? Optional.empty()
         : members.ofZone(zone).stream().max(Comparator.comparing(calls::reachable)).map(this::node);
-  }
-
-  @Override
-  public boolean upgraded() {
-    return index.members().isEmpty() || index.level().reached(FeatureLevel.JOBS);
-  }
-
-  @Override
-  public CompletionStage<Void> requireUpgraded() {
-    return index.require(FeatureCheck.ENDED_SESSIONS);
   }
 
   @Override

@@ -13,7 +13,6 @@ import coffer.node.config.NodeConfiguration;
 import coffer.node.config.StartException;
 import coffer.node.folder.part.Part;
 import coffer.node.index.Announcement;
-import coffer.node.index.FeatureCheck;
 import coffer.node.index.IndexNode;
 import coffer.node.index.log.LogPeer;
 import coffer.node.index.log.PeerTransport;
@@ -25,6 +24,8 @@ import coffer.node.peer.PeerGate;
 import coffer.node.peer.PeerServer;
 import coffer.node.peer.RevocableTls;
 import coffer.node.peer.RoutineCalls;
+import coffer.node.peer.level.ClusterLevel;
+import coffer.node.peer.level.LevelCalls;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.peer.tls.NodeName;
 import coffer.node.peer.tls.NodeTls;
@@ -65,6 +66,7 @@ final class PeerEndpoint implements AutoCloseable {
   private final HttpPeerCalls calls;
   private final PeerServer server;
   private final AddressBook book;
+  private final ClusterLevel level;
   private final Greetings greetings;
   private final Discovery discovery;
   private volatile Member self;
@@ -80,6 +82,7 @@ final class PeerEndpoint implements AutoCloseable {
       Member self,
       Place place,
       AddressBook book,
+      ClusterLevel level,
       Optional<ClusterSettings.Join> contact,
       long keptLogBytes) {
     this.keptLogBytes = keptLogBytes;
@@ -92,6 +95,7 @@ final class PeerEndpoint implements AutoCloseable {
     this.self = self;
     this.place = place;
     this.book = book;
+    this.level = level;
     greetings = new Greetings(self, book, calls, tls);
     discovery = new Discovery(greetings, book, contact);
   }
@@ -125,7 +129,8 @@ final class PeerEndpoint implements AutoCloseable {
     int port = address.getPort();
     var name = new NodeName(folder.clusterId(), settings.zone(), folder.nodeId());
     var tls = new NodeTls(authority, name, List.of(host));
-    var gate = gate(fence, book);
+    var level = new ClusterLevel();
+    var gate = gate(fence, book, level);
     var cluster = ZoneCluster.start(settings.zone(), host, port + 2, tls, gate, requests);
     PeerServer server;
     try {
@@ -137,7 +142,7 @@ final class PeerEndpoint implements AutoCloseable {
     server.guard(gate);
     server.register(Fence.PATH, fence);
     // Before the index runs: a member that was refused for its release must be seen upgraded.
-    server.register(FeatureCheck.PATH, new FeatureCheck());
+    server.register(LevelCalls.PATH, new LevelCalls());
     var url = (settings.tls() ? "https://" : "http://") + settings.host() + ":" + settings.port();
     var self =
         new Member(
@@ -166,6 +171,7 @@ final class PeerEndpoint implements AutoCloseable {
             self,
             founded,
             book,
+            level,
             settings.cluster().flatMap(ClusterSettings::join).filter(_ -> taken.isEmpty()),
             settings.upkeep().keptLogBytes());
     server.register(Greetings.PATH, peering.greetings);
@@ -173,8 +179,8 @@ final class PeerEndpoint implements AutoCloseable {
     return peering;
   }
 
-  private static PeerGate gate(Fence fence, AddressBook book) {
-    return new PeerGate(fence::shutsOut, book.rosters()::excludes);
+  private static PeerGate gate(Fence fence, AddressBook book, ClusterLevel level) {
+    return new PeerGate(fence::shutsOut, book.rosters()::excludes, level::isOutdated);
   }
 
   /**
@@ -367,10 +373,17 @@ final class PeerEndpoint implements AutoCloseable {
     var transport =
         new PeerTransport(
             new InetSocketAddress(self.host(), self.raftPort()),
-            RevocableTls.ofMembers(tls, gate(fence, book)),
+            RevocableTls.ofMembers(tls, gate(fence, book, level)),
             peer -> book.byRaftPeer(peer).map(at -> new LogPeer(peer, at.host(), at.raftPort())));
     return new IndexNode.Cluster(
-        transport, calls, self, book, place.foundsRegion(), place.foundsZone(), keptLogBytes);
+        transport,
+        calls,
+        self,
+        book,
+        level,
+        place.foundsRegion(),
+        place.foundsZone(),
+        keptLogBytes);
   }
 
   ZoneCluster cluster() {

@@ -34,8 +34,8 @@ public final class BlobId {
      */
     PACKED((byte) 1),
     /**
-     * Tables of their own, written outside the database and ingested whole: large blobs while some
-     * nodes run releases that do not know {@link #FILE}.
+     * Tables of their own, written outside the database and ingested whole: the large blobs of
+     * release 0.1.0. Only repairs and restores still write them.
      */
     LARGE((byte) 2),
     /** A file of its own. */
@@ -53,9 +53,6 @@ public final class BlobId {
    * Smaller ones are faster by sharing flushes.
    */
   static final long FILE_BYTES_MIN = 512L << 10;
-
-  /** As {@link #FILE_BYTES_MIN}, for tables. */
-  static final long TABLE_BYTES_MIN = 8L << 20;
 
   /** The first byte of a blob with a file that stays a copy; see {@link PieceId#isCodable}. */
   private static final byte UNCODED = 4;
@@ -157,14 +154,9 @@ public final class BlobId {
    * The lane for a blob.
    *
    * @param storedBytes its length, if known
-   * @param files whether all nodes know {@link Lane#FILE}
    */
-  public static Lane laneFor(OptionalLong storedBytes, boolean files) {
-    long bytes = storedBytes.orElse(Long.MAX_VALUE);
-    if (files) {
-      return bytes >= FILE_BYTES_MIN ? Lane.FILE : Lane.PACKED;
-    }
-    return bytes >= TABLE_BYTES_MIN ? Lane.LARGE : Lane.PACKED;
+  public static Lane laneFor(OptionalLong storedBytes) {
+    return storedBytes.orElse(Long.MAX_VALUE) >= FILE_BYTES_MIN ? Lane.FILE : Lane.PACKED;
   }
 
   public long millis() {

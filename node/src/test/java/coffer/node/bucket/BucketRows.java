@@ -36,7 +36,7 @@ final class BucketRows implements InvocationHandler {
         reads.incrementAndGet();
         yield later(Optional.ofNullable(rows.get((String) first)));
       }
-      case "requireSupport" -> later(Optional.empty()).thenAccept(nothing -> {});
+      case "requireEnoughNodes" -> later(Optional.empty()).thenAccept(nothing -> {});
       case "createBucket" -> {
         var bucket = (Bucket) first;
         yield later(Optional.ofNullable(rows.putIfAbsent(bucket.name(), bucket)));

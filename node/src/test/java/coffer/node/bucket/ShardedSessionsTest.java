@@ -2,7 +2,6 @@ package coffer.node.bucket;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.kms.ring.KeyRing;
@@ -11,8 +10,6 @@ import coffer.kms.service.MovableClock;
 import coffer.node.bucket.BucketActor.Command;
 import coffer.node.bucket.BucketActor.Reply;
 import coffer.node.bucket.ShardedSessions.Named;
-import coffer.store.Failure;
-import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.session.RevocationRows;
 import coffer.store.session.Session;
@@ -25,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
@@ -60,7 +56,6 @@ final class ShardedSessionsTest implements ShardedSessions.Nodes {
   private final Node b = new Node();
   private final List<Named> nodes =
       new ArrayList<>(List.of(new Named("a", a.own), new Named("b", b.own)));
-  private boolean upgraded = true;
 
   private final class Node implements ShardedBuckets.BucketActors {
     private Optional<ActorRef<Command>> reached = Optional.of(actor);
@@ -120,18 +115,6 @@ final class ShardedSessionsTest implements ShardedSessions.Nodes {
   @Override
   public Optional<SessionNode> ofZone(String zone) {
     return Optional.empty();
-  }
-
-  @Override
-  public boolean upgraded() {
-    return upgraded;
-  }
-
-  @Override
-  public CompletionStage<Void> requireUpgraded() {
-    return upgraded
-        ? CompletableFuture.completedStage(null)
-        : CompletableFuture.failedStage(new StoreException(Failure.NOT_SUPPORTED));
   }
 
   @Override
@@ -249,19 +232,6 @@ final class ShardedSessionsTest implements ShardedSessions.Nodes {
     assertListed(
         List.of("early", "guest"),
         "Sessions of other accounts that are older than the bucket are not shown.");
-  }
-
-  @Test
-  void earlierReleasesGetNoNewMessage() {
-    upgraded = false;
-    b.issue("1");
-    assertThrows(CompletionException.class, b::list);
-    assertThrows(CompletionException.class, b::end);
-    assertEquals(0, b.asked);
-    assertTrue(ring.scan("").isEmpty());
-
-    upgraded = true;
-    assertListed(List.of(), B_LACKS);
   }
 
   @Test

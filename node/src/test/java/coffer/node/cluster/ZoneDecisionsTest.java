@@ -128,7 +128,7 @@ final class ZoneDecisionsTest {
   }
 
   @Test
-  void nodesOfTheFirstReleaseFindTheZone() throws IOException {
+  void nodesOfTheReleaseBeforeFindTheZone() throws IOException {
     var released = ReleasedMessages.of("zone").getFirst().bytes();
     var answer = ZoneAnswer.decode(released);
     assertEquals(

@@ -69,7 +69,7 @@ final class ZoneNode implements AutoCloseable {
             member.host(),
             member.arteryPort(),
             tls,
-            new PeerGate(_ -> false, removed::contains),
+            new PeerGate(_ -> false, removed::contains, _ -> false),
             Runnable::run);
     server = PeerServer.bind(tls, member.host(), member.port());
     calls = new HttpPeerCalls(tls);

@@ -48,8 +48,7 @@ public final class MemoryIndex {
                           }
                         }),
             Map.of(),
-            new BucketGroups("zone1-az1", Optional.empty()),
-            feature -> CompletableFuture.completedFuture(null));
+            new BucketGroups("zone1-az1", Optional.empty()));
     return (ObjectIndex)
         Proxy.newProxyInstance(
             ObjectIndex.class.getClassLoader(),

@@ -11,6 +11,7 @@ import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.peer.AddressBook;
 import coffer.node.peer.Member;
+import coffer.node.peer.level.ClusterLevel;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -44,7 +45,9 @@ final class ReloadedCopiesTest {
     var snapshot = snapshot();
     try (var rows = new IndexRows(folder.resolve("target"))) {
       var ring = new ReplicatedKeyRing(rows, true);
-      var members = new ReplicatedMembers(FakeCluster.member(2), rows, new AddressBook(List.of()));
+      var members =
+          new ReplicatedMembers(
+              FakeCluster.member(2), rows, new AddressBook(List.of()), new ClusterLevel());
       assertEquals(AT, rows.installSnapshot(new ByteArrayInputStream(snapshot)));
       assertEquals(7, ring.read("key/1").orElseThrow().version());
       assertEquals(List.of(MEMBER, FakeCluster.member(2)), members.all());

@@ -19,6 +19,7 @@ import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.peer.AddressBook;
 import coffer.node.peer.Member;
+import coffer.node.peer.level.ClusterLevel;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
@@ -76,9 +77,9 @@ final class ReplicatedIndexTest {
     var groups =
         new BucketGroups(
             "zone1-az1",
-            Optional.of(new ReplicatedMembers(SELF, rows, new AddressBook(List.of()))));
-    return new ReplicatedIndex(
-        calls, Map.of(), groups, feature -> CompletableFuture.completedFuture(null));
+            Optional.of(
+                new ReplicatedMembers(SELF, rows, new AddressBook(List.of()), new ClusterLevel())));
+    return new ReplicatedIndex(calls, Map.of(), groups);
   }
 
   private static CompletionStage<IndexReply> buckets(String... names) {
@@ -112,7 +113,7 @@ final class ReplicatedIndexTest {
             group.equals("zone/zone3-az1")
                 ? CompletableFuture.failedFuture(new StoreException(Failure.UNAVAILABLE))
                 : buckets();
-    var members = new ReplicatedMembers(SELF, rows, new AddressBook(List.of()));
+    var members = new ReplicatedMembers(SELF, rows, new AddressBook(List.of()), new ClusterLevel());
     var groups = new BucketGroups("zone1-az1", Optional.of(members));
     assertThrows(CompletionException.class, () -> get(BucketLists.all(calls, groups, "", 3)));
   }

@@ -80,11 +80,7 @@ public final class TwoGroups implements IndexCalls {
 
   /** The same over other calls. */
   public static ObjectIndex gateway(IndexCalls calls) {
-    return new ReplicatedIndex(
-        calls,
-        Map.of(),
-        new BucketGroups("zone1-az1", Optional.empty()),
-        _ -> CompletableFuture.completedStage(null));
+    return new ReplicatedIndex(calls, Map.of(), new BucketGroups("zone1-az1", Optional.empty()));
   }
 
   @Override

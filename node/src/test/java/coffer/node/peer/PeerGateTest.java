@@ -16,11 +16,14 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests of the port for calls, whose connections are open before a node is removed. */
 @Timeout(60)
@@ -30,7 +33,8 @@ final class PeerGateTest {
       List.of("/status", "/membership/x", "/index/zone/z", "/chunks/x", "/admin/x", "/greet/x");
 
   private final Set<String> removed = ConcurrentHashMap.newKeySet();
-  private final PeerGate gate = new PeerGate(_ -> false, removed::contains);
+  private final Set<String> outdated = ConcurrentHashMap.newKeySet();
+  private final PeerGate gate = new PeerGate(_ -> false, removed::contains, outdated::contains);
   private PeerNode caller;
   private PeerNode called;
 
@@ -81,6 +85,22 @@ final class PeerGateTest {
     assertThrows(CompletionException.class, () -> call("/fenced"));
     assertFalse(caller.calls().reachable(called.member()));
     call(Traffic.GREET);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"caller", "called"})
+  void outdatedNodeExchangesOnlyGreetingsAndItsLevel(String node) {
+    outdated.add(node);
+
+    call(Traffic.GREET);
+    call(Traffic.LEVEL);
+    for (var path : Stream.concat(PATHS.stream(), Stream.of("/index/region", "/fenced")).toList()) {
+      var failure = assertThrows(CompletionException.class, () -> call(path), path).getCause();
+      assertEquals(
+          PeerException.Kind.UNREACHED, assertInstanceOf(PeerException.class, failure).kind());
+      assertTrue(failure.getMessage().contains("too old for this cluster"), failure.getMessage());
+    }
+    assertFalse(gate.admits(node), "the ports of Raft and Pekko ask this");
   }
 
   @Test

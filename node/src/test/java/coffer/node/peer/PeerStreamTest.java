@@ -146,7 +146,7 @@ final class PeerStreamTest {
   @Test
   void nodeIsFencedInTheMiddleOfAStream() {
     var stream = established();
-    two.server().guard(new PeerGate("n1"::equals, _ -> false));
+    two.server().guard(new PeerGate("n1"::equals, _ -> false, _ -> false));
     for (var call : List.of(call(stream, ECHO), call(stream, ECHO))) {
       assertTrue(PeerServer.saysFenced(failure(call)));
     }

@@ -11,8 +11,8 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * Messages between nodes as commit 7904da4 encodes them. Nodes of that release and of this one
- * serve together while a cluster is upgraded.
+ * Messages between nodes as release 0.5.0 encodes them. Nodes of that release and of this one serve
+ * together while a cluster is upgraded.
  */
 public final class ReleasedMessages {
   private ReleasedMessages() {}
@@ -26,7 +26,7 @@ public final class ReleasedMessages {
 
   /** The messages of one protocol: the first word of their lines. */
   public static List<Message> of(String protocol) {
-    try (var in = ReleasedMessages.class.getResourceAsStream("/messages-7904da4.txt")) {
+    try (var in = ReleasedMessages.class.getResourceAsStream("/messages-0.5.0.txt")) {
       assertNotNull(in);
       return new String(in.readAllBytes(), StandardCharsets.US_ASCII)
           .lines()

@@ -12,14 +12,13 @@ final class RostersTest {
   private final Rosters rosters = new Rosters(now::get);
 
   private static Roster roster(long term, long index, String... nodeIds) {
-    return new Roster(term, index, Set.of(nodeIds), true);
+    return new Roster(term, index, Set.of(nodeIds));
   }
 
   @Test
-  void nobodyIsExcludedWhileAnEarlierReleaseMayBeAMember() {
+  void nobodyIsExcludedWithoutARoster() {
     assertFalse(rosters.excludes("b"));
-    rosters.applied(new Roster(1, 5, Set.of("a"), false));
-    assertFalse(rosters.excludes("b"));
+
     rosters.applied(roster(1, 6, "a"));
     assertTrue(rosters.excludes("b"));
   }

@@ -8,9 +8,9 @@ import coffer.node.cluster.discovery.Greetings;
 import coffer.node.cluster.recover.Fence;
 import coffer.node.cluster.recover.RecoveryHandler;
 import coffer.node.cluster.status.ClusterStatusSource;
-import coffer.node.index.FeatureCheck;
 import coffer.node.index.call.IndexClient;
 import coffer.node.index.history.GroupHistories;
+import coffer.node.peer.level.LevelCalls;
 import coffer.node.storage.replica.ChunkHandler;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,7 @@ final class TrafficTest {
     for (var path :
         List.of(
             Greetings.PATH,
-            FeatureCheck.PATH,
+            LevelCalls.PATH,
             GroupHistories.PATH,
             Fence.PATH,
             RecoveryHandler.PATH)) {

@@ -80,14 +80,11 @@ public final class MemoryCluster {
     /** Whether the others know that it does not answer. */
     public boolean silent;
 
-    /** Whether it serves only the calls for chunks, as the first release did. */
-    public boolean earlierRelease;
+    /** Whether it serves only the calls for chunks, as while it starts. */
+    public boolean starting;
 
     /** The calls that wait until {@link #resume} or {@link #timeOut}. */
     public Predicate<String> hangs = _ -> false;
-
-    /** The calls that this node does not know, as if it ran an earlier release. */
-    public Predicate<String> unknown = _ -> false;
 
     /** The calls that are refused as by a node whose drives are away. */
     public Predicate<String> refuses = _ -> false;

@@ -162,8 +162,8 @@ public final class MemoryLocalBlobs implements LocalBlobs {
   }
 
   @Override
-  public String newBlobId(OptionalLong storedBytes, boolean files) {
-    var blobId = BlobId.create(BlobId.laneFor(storedBytes, files), clock, random).hex();
+  public String newBlobId(OptionalLong storedBytes) {
+    var blobId = BlobId.create(BlobId.laneFor(storedBytes), clock, random).hex();
     made.add(blobId);
     return blobId;
   }

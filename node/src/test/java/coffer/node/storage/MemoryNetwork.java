@@ -29,7 +29,7 @@ public final class MemoryNetwork implements FakePeerCalls {
   /** The same after the answer has been made, but before the caller gets it. */
   public BiConsumer<Node, String> answered = (_, _) -> {};
 
-  /** The text with which nodes of an earlier release refuse the calls that they do not serve. */
+  /** The text with which starting nodes refuse the calls that they do not serve yet. */
   public String refusal = "no handler for this path";
 
   private final MemoryCluster cluster;
@@ -103,12 +103,10 @@ public final class MemoryNetwork implements FakePeerCalls {
     if (node.down) {
       return Optional.of(new PeerException(PeerException.Kind.UNREACHED, 0, "down"));
     }
-    if (!node.handlers.containsKey(prefix) || (node.earlierRelease && !prefix.equals(CHUNKS))) {
+    if (!node.handlers.containsKey(prefix) || (node.starting && !prefix.equals(CHUNKS))) {
       return Optional.of(refused(503, refusal));
     }
-    if (node.unknown.test(path)) {
-      return Optional.of(refused(400, "malformed"));
-    }
+
     if (node.busy.test(path)) {
       return Optional.of(refused(429, "refused"));
     }

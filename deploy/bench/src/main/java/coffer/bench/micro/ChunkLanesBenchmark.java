@@ -70,7 +70,7 @@ public class ChunkLanesBenchmark {
   @Benchmark
   public void write() {
     var length = OptionalLong.of(runBytes);
-    var run = disk.begin(disk.newBlobId(length, true), length);
+    var run = disk.begin(disk.newBlobId(length), length);
     List<CompletableFuture<?>> steps = new ArrayList<>();
     for (int at = 0; at < runBytes; at += chunk.length) {
       steps.add(run.append(chunk, Math.min(chunk.length, runBytes - at)).toCompletableFuture());

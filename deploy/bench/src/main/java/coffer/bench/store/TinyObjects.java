@@ -39,7 +39,7 @@ final class TinyObjects {
     var outcome = new CompletableFuture<Boolean>();
     for (long number = from; number < to && !outcome.isDone(); number++) {
       room.acquire();
-      var blobId = store.disk().newBlobId(LENGTH, true);
+      var blobId = store.disk().newBlobId(LENGTH);
       var object = object(number, blobId);
       var unused =
           writeBlob(store.disk(), blobId)

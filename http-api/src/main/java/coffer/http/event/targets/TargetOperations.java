@@ -26,7 +26,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -34,7 +33,6 @@ import java.util.stream.Stream;
  * The operations on webhooks and sites.
  *
  * @param trial tries a site, or a bucket there
- * @param support completes if all nodes know this kind of target and its settings
  */
 public record TargetOperations(
     KeyRing ring,
@@ -43,8 +41,7 @@ public record TargetOperations(
     Outboxes outboxes,
     TargetFailures failures,
     Webhooks webhooks,
-    BiFunction<Site, Optional<String>, CompletionStage<TargetTrial>> trial,
-    Function<OperatorTarget, CompletionStage<Void>> support)
+    BiFunction<Site, Optional<String>, CompletionStage<TargetTrial>> trial)
     implements EventTargetHost {
   /** Of each kind. A webhook has two threads. */
   static final int TARGETS_MAX = 100;
@@ -116,22 +113,15 @@ public record TargetOperations(
       throw new IamException(
           Code.LimitExceeded, "Cannot exceed quota for targets of a kind: " + TARGETS_MAX);
     }
-    return support
-        .apply(target)
-        .thenCompose(supported -> kind.stored.store(target, 0))
-        .thenApply(written -> unlessOvertaken(written, target));
+    return kind.stored.store(target, 0).thenApply(written -> unlessOvertaken(written, target));
   }
 
   private <T extends OperatorTarget> CompletionStage<T> update(Kind<T> kind, IamParameters given) {
     var was = kind.named(given);
     var target =
         kind.define.apply(new Definition(given, accounts, secrets), Optional.of(was.target()));
-    CompletionStage<Void> supported =
-        given.has("Encryption") || given.has("Owners")
-            ? support.apply(target)
-            : CompletableFuture.completedStage(null);
-    return supported
-        .thenCompose(_ -> kind.stored.store(target, was.version()))
+    return kind.stored
+        .store(target, was.version())
         .thenApply(written -> unlessOvertaken(written, target))
         .thenCompose(
             stored ->

@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,26 +42,21 @@ public final class AccessPoints {
 
   private final KeyRing ring;
   private final RingQuota quota;
-  private final Supplier<CompletionStage<Void>> supported;
+
   private final PrincipalBinding binding;
   private final RowCodec<AccessPoint> codec = new RowCodec<>(AccessPoint.class);
   private final RowCodec<Owned> aliasCodec = new RowCodec<>(Owned.class);
   private final DecodedRows<AccessPoint> decoded = new DecodedRows<>(codec);
 
-  /**
-   * @param supported fails, with a sentence for the client, unless all nodes know access points
-   */
-  public AccessPoints(KeyRing ring, Supplier<CompletionStage<Void>> supported) {
-    this(ring, supported, new PrincipalBinding(ring));
+  public AccessPoints(KeyRing ring) {
+    this(ring, new PrincipalBinding(ring));
   }
 
   /** Access points with the given binding for the principals of policies. */
-  public AccessPoints(
-      KeyRing ring, Supplier<CompletionStage<Void>> supported, PrincipalBinding binding) {
+  public AccessPoints(KeyRing ring, PrincipalBinding binding) {
     this.binding = binding;
     this.ring = ring;
     this.quota = new RingQuota(ring, why -> new S3Exception(S3Error.TooManyAccessPoints, why));
-    this.supported = supported;
   }
 
   /** Binds the principals of resource policies, by the same key ring. */
@@ -179,21 +173,18 @@ public final class AccessPoints {
 
   /** Creates an access point. Fails if its name is taken, or if the account has too many. */
   public CompletionStage<AccessPoint> create(AccessPoint point) {
-    return supported
-        .get()
-        .thenCompose(
-            known -> {
-              if (ring.contents().rows(POINTS + point.account() + "/").count() >= OF_ACCOUNT_MAX) {
-                throw new S3Exception(
-                    S3Error.TooManyAccessPoints,
-                    "Account " + point.account() + " has " + OF_ACCOUNT_MAX + " access points.");
-              }
-              var owned = new Owned(point.account(), point.name());
-              return quota.write(
-                  List.of(
-                      new Write(row(point.account(), point.name()), 0, codec.encode(point)),
-                      new Write(ALIASES + point.alias(), 0, aliasCodec.encode(owned))));
-            })
+    if (ring.contents().rows(POINTS + point.account() + "/").count() >= OF_ACCOUNT_MAX) {
+      return CompletableFuture.failedStage(
+          new S3Exception(
+              S3Error.TooManyAccessPoints,
+              "Account " + point.account() + " has " + OF_ACCOUNT_MAX + " access points."));
+    }
+    var owned = new Owned(point.account(), point.name());
+    return quota
+        .write(
+            List.of(
+                new Write(row(point.account(), point.name()), 0, codec.encode(point)),
+                new Write(ALIASES + point.alias(), 0, aliasCodec.encode(owned))))
         .thenApply(
             written -> {
               if (!written) {

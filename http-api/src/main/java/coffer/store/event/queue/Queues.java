@@ -10,7 +10,6 @@ import java.util.function.Supplier;
  * What a node has of queues.
  *
  * @param principals binds those that policies name
- * @param supported completes if all nodes of the cluster know queues
  * @param caughtUp completes when {@code rows} has all changes acknowledged before the call
  */
 public record Queues(
@@ -18,11 +17,10 @@ public record Queues(
     Messages messages,
     LongPolls polls,
     PrincipalBinding principals,
-    Supplier<CompletionStage<Void>> supported,
     Supplier<CompletionStage<Void>> caughtUp) {
 
   /** The same queues with another binding of principals. */
   public Queues with(PrincipalBinding other) {
-    return new Queues(rows, messages, polls, other, supported, caughtUp);
+    return new Queues(rows, messages, polls, other, caughtUp);
   }
 }

@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
@@ -137,16 +136,8 @@ final class AccessPointsTest {
       rows.add(new Write("access-point/" + Samples.ACCOUNT + "/" + number, 0, new byte[] {1}));
     }
     done(ring.write(rows));
-    var full = new AccessPoints(ring, () -> CompletableFuture.completedFuture(null));
+    var full = new AccessPoints(ring);
     assertEquals(S3Error.TooManyAccessPoints, refusal(() -> done(full.create(POINT))));
-  }
-
-  @Test
-  void creationNeedsTheSupportOfAllNodes() {
-    var refused = new S3Exception(S3Error.NotImplemented, "Node 2 runs an earlier release.");
-    var mixed =
-        new AccessPoints(new MemoryKeyRing(), () -> CompletableFuture.failedFuture(refused));
-    assertEquals(S3Error.NotImplemented, refusal(() -> done(mixed.create(POINT))));
   }
 
   @Test
@@ -161,7 +152,7 @@ final class AccessPointsTest {
   @Test
   void accountAboveItsMemoryQuotaCanOnlyDelete() {
     var ring = new MemoryKeyRing();
-    var limited = new AccessPoints(ring, () -> CompletableFuture.completedStage(null));
+    var limited = new AccessPoints(ring);
     done(limited.create(POINT));
     ring.bytesMax(2);
     var further = Samples.accessPoint("further", Samples.GENERAL);

@@ -45,7 +45,7 @@ record RestoredBuckets(IndexNode index) {
     var buckets = index.index();
     var present = find(call.name());
     if (present.isEmpty() && call.create()) {
-      BackupCalls.done(buckets.requireSupport(made), "a node does not answer");
+      BackupCalls.done(buckets.requireEnoughNodes(made), "a node does not answer");
       var stored =
           BackupCalls.done(buckets.createBucket(made), "the bucket was not created").orElse(made);
       if (stored.id().equals(made.id())) {

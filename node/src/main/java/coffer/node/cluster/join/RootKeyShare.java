@@ -1,8 +1,6 @@
 package coffer.node.cluster.join;
 
 import coffer.kms.rootkey.PrivateFile;
-import coffer.kms.rootkey.RootKey;
-import coffer.kms.rootkey.RootKeyCheck;
 import coffer.kms.rootkey.RootKeySource;
 import coffer.kms.rootkey.RootKeySource.GeneratedFile;
 import coffer.kms.rootkey.RootKeySource.KeyFile;
@@ -37,8 +35,7 @@ public record RootKeyShare(Form form, byte[] key, byte[] check) {
     SEALED,
     /**
      * From a key file that the operator provides on each node, or from {@code root-key.wrapped}
-     * with a key outside Coffer that all nodes use. Earlier releases know the first only, and
-     * ignore the file.
+     * with a key outside Coffer that all nodes use.
      */
     GIVEN
   }
@@ -59,13 +56,6 @@ public record RootKeyShare(Form form, byte[] key, byte[] check) {
     } catch (IOException failed) {
       throw new StartException("cannot read the root key in " + dataDir + ": " + Reason.of(failed));
     }
-  }
-
-  /** A copy with a check file that nodes of every release can read, unless the key was rotated. */
-  public RootKeyShare forAnyRelease(RootKey opened) {
-    return opened.earlier().isEmpty()
-        ? new RootKeyShare(form, key, RootKeyCheck.macsOptional(opened))
-        : this;
   }
 
   private static byte[] read(Path dataDir, String name) throws IOException {

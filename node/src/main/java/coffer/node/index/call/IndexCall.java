@@ -114,8 +114,7 @@ public sealed interface IndexCall {
   /**
    * In a bucket that has never had versioning.
    *
-   * @param judged the state that the object must still have; earlier versions neither send nor
-   *     check it
+   * @param judged the state that the object must still have
    */
   record Delete(Bucket bucket, String key, WriteCondition condition, Optional<Judged> judged)
       implements Write {}
@@ -126,8 +125,8 @@ public sealed interface IndexCall {
    * @param versionId the version to delete for good; empty to add a delete marker
    * @param tail random, for the marker's id
    * @param judged as in {@link Delete}
-   * @param bypass whether to delete a version under retention in governance mode; absent, as from
-   *     earlier versions, means false
+   * @param bypass whether to delete a version under retention in governance mode; absent means
+   *     false
    */
   record DeleteVersion(
       Bucket bucket,
@@ -145,63 +144,58 @@ public sealed interface IndexCall {
   record Tag(Bucket bucket, String key, Optional<String> versionId, String tags) implements Write {}
 
   /**
-   * Replaces the ACL of an object version. Earlier versions refuse it.
+   * Replaces the ACL of an object version.
    *
    * @param acl as {@link coffer.store.acl.Acl#text}
    */
   record SetAcl(Bucket bucket, String key, Optional<String> versionId, String acl)
       implements Write {}
 
-  /** Changes the lock of an object version. Earlier versions refuse it. */
+  /** Changes the lock of an object version. */
   record Lock(Bucket bucket, String key, Optional<String> versionId, LockChange change)
       implements Write {}
 
   /**
-   * Replaces the keys of an object's streams. Earlier versions refuse it.
+   * Replaces the keys of an object's streams.
    *
-   * @param despiteLock as in {@link Objects#rewrap}; releases before 0.5.0 ignore it, and refuse a
-   *     locked version
+   * @param despiteLock as in {@link Objects#rewrap}
    */
   record Reencrypt(
-      Bucket bucket,
-      String key,
-      Optional<String> versionId,
-      NewKeys keys,
-      Optional<Boolean> despiteLock)
+      Bucket bucket, String key, Optional<String> versionId, NewKeys keys, boolean despiteLock)
       implements Write {}
 
-  /** Commits streams that were encrypted anew. Releases before 0.5.0 refuse it. */
+  /** Commits streams that were encrypted anew. */
   record ReplaceStreams(StreamOwner owner, NewStreams streams) implements Write {}
 
   /**
-   * Reads a page of streams. Releases before 0.5.0 refuse it.
+   * Reads a page of streams.
    *
    * @param withoutData how many streams to return, with empty inline data; from release 0.6.0 on
    */
   record ListStreams(StreamOwner owner, int afterNumber, Optional<Integer> withoutData)
       implements Read {}
 
-  /** Seals the checksums of stored streams. Releases before 0.6.0 refuse it. */
+  /** Seals the checksums of stored streams. Release 0.5.0 refuses it. */
   record SealChecksums(StreamOwner owner, List<StreamKey> streams) implements Write {}
 
   /**
-   * Seals what is remembered of a completed upload. Releases before 0.6.0 refuse it.
+   * Seals what is remembered of a completed upload. Release 0.5.0 refuses it.
    *
    * @param key empty to drop its checksums
    */
   record SealCompletion(StreamOwner upload, Optional<ChecksumKey> key) implements Write {}
 
-  /** Stores the next revision of the group's progress. Releases before 0.6.0 refuse it. */
+  /** Stores the next revision of the group's progress. Release 0.5.0 refuses it. */
   record NoteSealing(SealingProgress progress) implements Write {}
 
-  /** Adds a delete marker of another store. Earlier versions refuse it. */
+  /** Adds a delete marker of another store. */
   record ImportMarker(Bucket bucket, String key, Provenance marker, Optional<String> deletionDenial)
       implements Write {}
 
-  /** Stores how the sending of a version has ended. Earlier versions refuse it. */
+  /** Stores how the sending of a version has ended. */
   record NoteReplication(Bucket bucket, Outcome outcome) implements Write {}
 
-  /** Replaces the tags and the lock of a version for another site. Earlier versions refuse it. */
+  /** Replaces the tags and the lock of a version for another site. */
   record UpdateReplica(Bucket bucket, ReplicaUpdate update) implements Write {}
 
   record Rename(Objects.Rename rename) implements Write {}
@@ -209,15 +203,10 @@ public sealed interface IndexCall {
   record CreateUpload(Bucket bucket, UploadRecord upload) implements Write {}
 
   /**
-   * @param otherChecksums of the part, beside that in its extent; earlier versions neither send nor
-   *     keep them
+   * @param otherChecksums of the part, beside that in its extent
    */
   record PutPart(
-      Bucket bucket,
-      String key,
-      String uploadId,
-      Extent part,
-      Optional<List<Checksum>> otherChecksums)
+      Bucket bucket, String key, String uploadId, Extent part, List<Checksum> otherChecksums)
       implements Write {}
 
   /**
@@ -230,7 +219,7 @@ public sealed interface IndexCall {
   record AbortUpload(Bucket bucket, String key, String uploadId) implements Write {}
 
   /**
-   * Makes an extent refer to another blob with the same bytes. Earlier versions refuse it.
+   * Makes an extent refer to another blob with the same bytes.
    *
    * @param extent the key of its row
    */
@@ -253,13 +242,13 @@ public sealed interface IndexCall {
     }
   }
 
-  /** Writes rows of batch jobs, in the region's group: all or none. Earlier versions refuse it. */
+  /** Writes rows of batch jobs, in the region's group: all or none. */
   record WriteJobRows(List<RingWrite> writes) implements Write {}
 
   /**
    * Adds or updates the member row of the calling node, in the region's group.
    *
-   * @param level the node's feature level; absent from, and ignored by, earlier versions
+   * @param level the node's feature level; a node that states none is refused
    */
   record Announce(Member member, Optional<Integer> level) implements Write {}
 
@@ -267,7 +256,7 @@ public sealed interface IndexCall {
   record NoteLevels(List<Sighting> sightings) implements Write {}
 
   /**
-   * Replaces layouts and their basis, in the region's group. Earlier versions refuse it.
+   * Replaces layouts and their basis, in the region's group.
    *
    * @param members the states of all members that they were planned for, by node id
    * @param basis its row, with the revision after the stored one
@@ -288,11 +277,11 @@ public sealed interface IndexCall {
   /** Marks the node as leaving: nothing new is placed on it. */
   record Leave(String nodeId) implements Write {}
 
-  /** Makes a leaving node an active member again. Earlier versions refuse it. */
+  /** Makes a leaving node an active member again. */
   record Stay(String nodeId) implements Write {}
 
   /**
-   * Makes a zone's group refuse new buckets, unless it has one. Earlier versions refuse it.
+   * Makes a zone's group refuse new buckets, unless it has one.
    *
    * @param closed false to accept them again
    */
@@ -301,12 +290,12 @@ public sealed interface IndexCall {
   /**
    * Removes the node for good.
    *
-   * @param ifLeaving whether any other node stays; absent from, and ignored by, earlier versions
+   * @param ifLeaving whether any other node stays; absent means false
    */
   record Remove(String nodeId, Optional<Boolean> ifLeaving) implements Write {}
 
   /**
-   * Writes rows of a backup. Earlier versions refuse it.
+   * Writes rows of a backup.
    *
    * @param rows as {@code RowChanges} encodes them
    */
@@ -314,7 +303,7 @@ public sealed interface IndexCall {
 
   /**
    * A write with the places of the new blobs that it commits. The leader refuses it if too many of
-   * them are on removed nodes. Earlier versions refuse it.
+   * them are on removed nodes.
    */
   record Placed(List<PlacedBlob> blobs, Write write) implements Write {
     public Placed {
@@ -322,7 +311,7 @@ public sealed interface IndexCall {
     }
   }
 
-  /** A write with the request that caused it, for its events. Earlier versions refuse it. */
+  /** A write with the request that caused it, for its events. */
   record Attributed(Origin origin, Write write) implements Write {
     public Attributed {
       if (write.bucketOfEvents().isEmpty()) {
@@ -332,7 +321,7 @@ public sealed interface IndexCall {
   }
 
   /**
-   * Adds an event to an outbox. Earlier versions refuse it, as all calls about outboxes.
+   * Adds an event to an outbox.
    *
    * @param event as {@code EventCodec} encodes it
    */
@@ -364,18 +353,18 @@ public sealed interface IndexCall {
     }
   }
 
-  /** As {@link coffer.store.job.JobRows#list}. Earlier versions refuse it. */
+  /** As {@link coffer.store.job.JobRows#list}. */
   record ListJobRows(String prefix, String after, int limit) implements Read {}
 
   /**
    * The buckets of the called group.
    *
-   * @param outlines whether {@link Bucket#outline outlines} are enough; earlier versions neither
-   *     send nor heed it
+   * @param outlines whether {@link Bucket#outline outlines} are enough; release 0.5.0 neither sends
+   *     nor heeds it
    */
   record ListBuckets(String account, String after, int limit, Optional<Boolean> outlines)
       implements Read {
-    /** In place of an account, from feature level 4 on: earlier leaders would find no bucket. */
+    /** In place of an account. */
     public static final String ANY_ACCOUNT = Buckets.ANY_ACCOUNT;
 
     /** Asks for outlines. */
@@ -388,10 +377,10 @@ public sealed interface IndexCall {
    * Looks up an object.
    *
    * @param infoOnly whether extents may be omitted, except those that the API reports as parts;
-   *     absent, as from earlier versions, means false
+   *     absent means false
    * @param versionId the version asked for; absent for the latest
-   * @param partless whether these may be omitted too; ignored by earlier versions
-   * @param paged whether the reply may be {@link IndexReply.Paged}; ignored before release 0.6.0
+   * @param partless whether these may be omitted too
+   * @param paged whether the reply may be {@link IndexReply.Paged}; release 0.5.0 ignores it
    */
   record Find(
       Bucket bucket,
@@ -402,7 +391,7 @@ public sealed interface IndexCall {
       Optional<Boolean> paged)
       implements Read {}
 
-  /** Reads a page of an object's extents. Releases before 0.6.0 refuse it. */
+  /** Reads a page of an object's extents. Release 0.5.0 refuses it. */
   record ReadExtents(ExtentQuery query) implements Read {}
 
   record ListObjects(Objects.ListQuery query) implements Read {}
@@ -417,24 +406,24 @@ public sealed interface IndexCall {
   record ListUploads(Uploads.ListQuery query) implements Read {}
 
   /**
-   * @param from the earliest date of interest; ignored by earlier versions
+   * @param from the earliest date of interest
    */
-  record OldestGarbage(int limit, Optional<Instant> from) implements Read {}
+  record OldestGarbage(int limit, Instant from) implements Read {}
 
   /**
-   * Asks what counts against quotas. Earlier versions refuse it.
+   * Asks what counts against quotas.
    *
    * @param bucket empty for the sums of all accounts in the called group
    */
   record CountUse(Optional<Bucket> bucket) implements Read {}
 
-  /** Fails if that many more bytes would exceed a quota now. Earlier versions refuse it. */
+  /** Fails if that many more bytes would exceed a quota now. */
   record CheckRoom(Bucket bucket, long bytes) implements Read {}
 
   /**
    * Confirms leadership and returns the read index.
    *
-   * @param asker the calling replica's term; absent from earlier versions
+   * @param asker the calling replica's term; absent if the caller has none
    */
   record Barrier(Optional<VoterTerm> asker) implements Read {}
 }

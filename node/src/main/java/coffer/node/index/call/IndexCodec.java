@@ -56,18 +56,11 @@ public final class IndexCodec {
   private static final int DEPTH_MAX = 32;
   private static final int VERSION = 1;
 
-  /**
-   * Release 0.5.0 reads no longer reply. This leaves room in it for the object's row and the
-   * lengths of its extents.
-   */
-  private static final int EXTENTS_BYTES_MAX = PeerCalls.BODY_BYTES_MAX - (64 << 10);
-
   private static final ObjectMapper MAPPER = mapper();
   private static final ObjectWriter CALLS = MAPPER.writerFor(Sent.class);
   private static final String OUTLINES = "outlines";
   private static final ObjectWriter CALLS_WITH_OUTLINES = CALLS.withAttribute(OUTLINES, true);
-  private static final ObjectWriter REPLIES =
-      MAPPER.writerFor(IndexReply.class).withAttribute(ReplyChecksums.REPLY, true);
+  private static final ObjectWriter REPLIES = MAPPER.writerFor(IndexReply.class);
 
   private IndexCodec() {}
 
@@ -241,13 +234,9 @@ public final class IndexCodec {
   /**
    * Whether each extent must share the sealed key of the one before it, rather than that of the
    * first. A half re-encrypted object would otherwise repeat its old key thousands of times.
-   * Releases before 0.5.0 cannot read that form, so it is used only where the other is too long.
    */
   private static boolean needsChaining(List<Extent> extents, Optional<SealedKey> first) {
-    return extents.size() > 1
-        && !extents.getLast().sealedKey().sameAs(first.orElseThrow())
-        && extents.stream().mapToLong(extent -> ExtentCodec.encode(extent, first).length).sum()
-            > EXTENTS_BYTES_MAX;
+    return extents.size() > 1 && !extents.getLast().sealedKey().sameAs(first.orElseThrow());
   }
 
   private static ObjectRecord object(RowReader reader) {

@@ -17,16 +17,14 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
- * The encoding of checksums in replies. Nodes of commit 7904da4 refuse a whole reply, such as a
- * page of a listing, for one algorithm that they do not know. It is therefore sent where they
- * ignore it.
+ * The encoding of checksums in calls and replies. Release 0.5.0 sends the algorithms that were
+ * added after the first release in a coded form, and groups store its recent replies, so both forms
+ * are read.
  */
 final class ReplyChecksums {
-  /** The attribute of a writer of replies. */
-  static final String REPLY = "reply";
-
   private ReplyChecksums() {}
 
   /** A checksum as it is sent. */
@@ -35,7 +33,7 @@ final class ReplyChecksums {
   /**
    * An upload as it is sent.
    *
-   * @param laterAlgorithm in place of {@code checksumAlgorithm}, if the first release lacks it
+   * @param laterAlgorithm in place of {@code checksumAlgorithm}, from release 0.5.0
    */
   record SentUpload(
       String key,
@@ -49,9 +47,7 @@ final class ReplyChecksums {
       String initiator,
       Optional<String> laterAlgorithm) {
 
-    static SentUpload of(Uploads.Upload upload, boolean reply) {
-      var later =
-          upload.checksumAlgorithm().filter(one -> reply && !NamedChecksums.isInFirstRelease(one));
+    static SentUpload of(Uploads.Upload upload) {
       return new SentUpload(
           upload.key(),
           upload.uploadId(),
@@ -59,10 +55,10 @@ final class ReplyChecksums {
           upload.headers(),
           upload.encryption(),
           upload.etagRule(),
-          later.isPresent() ? Optional.empty() : upload.checksumAlgorithm(),
+          upload.checksumAlgorithm(),
           upload.checksumType(),
           upload.initiator(),
-          later.map(ChecksumAlgorithm::name));
+          Optional.empty());
     }
 
     Uploads.Upload upload() {
@@ -79,10 +75,6 @@ final class ReplyChecksums {
     }
   }
 
-  private interface Encoding<T> {
-    Object sent(T value, boolean reply);
-  }
-
   private interface Decoding<T> {
     T read(DeserializationContext context, JsonParser from) throws IOException;
   }
@@ -91,10 +83,7 @@ final class ReplyChecksums {
     add(
         module,
         Checksum.class,
-        (checksum, reply) -> {
-          var coded = reply ? NamedChecksums.coded(checksum) : checksum;
-          return new SentChecksum(coded.algorithm(), coded.type(), coded.value());
-        },
+        checksum -> new SentChecksum(checksum.algorithm(), checksum.type(), checksum.value()),
         (context, from) -> {
           var sent = context.readValue(from, SentChecksum.class);
           return NamedChecksums.named(new Checksum(sent.algorithm, sent.type, sent.value));
@@ -107,15 +96,15 @@ final class ReplyChecksums {
   }
 
   private static <T> void add(
-      SimpleModule module, Class<T> type, Encoding<T> encoding, Decoding<T> decoding) {
+      SimpleModule module, Class<T> type, Function<T, Object> encoding, Decoding<T> decoding) {
     module.addSerializer(
         type,
         new JsonSerializer<T>() {
           @Override
           public void serialize(T value, JsonGenerator to, SerializerProvider provider)
               throws IOException {
-            boolean reply = provider.getAttribute(REPLY) != null;
-            provider.defaultSerializeValue(encoding.sent(value, reply), to);
+
+            provider.defaultSerializeValue(encoding.apply(value), to);
           }
         });
     module.addDeserializer(

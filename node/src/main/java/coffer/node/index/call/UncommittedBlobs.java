@@ -6,7 +6,6 @@ import coffer.node.peer.placement.PlacedBlob;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -27,12 +26,8 @@ public final class UncommittedBlobs {
     }
   }
 
-  /**
-   * The same calls, of which those that commit new blobs are sent as {@link IndexCall.Placed}.
-   *
-   * @param supported whether every possible leader knows that call
-   */
-  public IndexCalls attachedTo(IndexCalls calls, BooleanSupplier supported) {
+  /** The same calls, of which those that commit new blobs are sent as {@link IndexCall.Placed}. */
+  public IndexCalls attachedTo(IndexCalls calls) {
     return (group, call, deadline) -> {
       if (!(call instanceof IndexCall.Write write)) {
         return calls.call(group, call, deadline);
@@ -42,10 +37,7 @@ public final class UncommittedBlobs {
         return calls.call(group, write, deadline);
       }
       return calls
-          .call(
-              group,
-              supported.getAsBoolean() ? new IndexCall.Placed(blobs, write) : write,
-              deadline)
+          .call(group, new IndexCall.Placed(blobs, write), deadline)
           .thenApply(
               reply -> {
                 forget(blobs);

@@ -5,8 +5,7 @@ import java.util.Optional;
 
 /**
  * What a replica asks of the one that it catches up from, as the path {@code
- * /snapshot/v2/<request>/<group>}. Earlier releases take all that for the name of a group, and
- * answer 404.
+ * /snapshot/v2/<request>/<group>}.
  */
 sealed interface Request {
   String VERSION = "v2/";

@@ -35,8 +35,8 @@ public record RowKeyring(List<RowBinding> bindings, BooleanSupplier allBound) {
   }
 
   /**
-   * The names under which this node takes files. An earlier release names the present key by a row
-   * in the clear, and so never gets encrypted files, which it could not read.
+   * The names under which this node takes files. Release 0.5.0 names the present key by a row in
+   * the clear, and so never gets encrypted files, which it could not read.
    */
   List<String> accepted() {
     var inClear = bindings.stream().limit(1).map(key -> key.bindInClear(NO_ROW, new byte[0]));

@@ -23,7 +23,7 @@ record Source(Member member, String group, PeerCalls calls) {
   private static final String STOPPING = "the node is stopping";
   private static final int NOT_FOUND = 404;
 
-  /** Thrown for a node of an earlier release, or whose rows could not be verified here. */
+  /** Thrown for a node that lacks the group, or whose rows could not be verified here. */
   static final class SendsNoFiles extends IOException {
     @Serial private static final long serialVersionUID = 1L;
 

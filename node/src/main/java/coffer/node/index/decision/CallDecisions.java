@@ -69,8 +69,7 @@ public final class CallDecisions {
           LockDecisions.change(view, bucket, key, versionId, change, trusted)
               .map(IndexReply.Found::new);
       case IndexCall.Reencrypt(var bucket, var key, var versionId, var keys, var despiteLock) ->
-          KeyDecisions.reencrypt(
-                  view, bucket, key, versionId, keys, despiteLock.orElse(false), trusted)
+          KeyDecisions.reencrypt(view, bucket, key, versionId, keys, despiteLock, trusted)
               .map(IndexReply.Found::new);
       case IndexCall.ReplaceStreams(var owner, var streams) ->
           StreamDecisions.replace(view, owner, streams, now).map(IndexReply.Flag::new);
@@ -84,9 +83,7 @@ public final class CallDecisions {
       case IndexCall.CreateUpload(var bucket, var upload) ->
           done(UploadDecisions.create(view, bucket, upload));
       case IndexCall.PutPart(var bucket, var key, var uploadId, var part, var others) ->
-          done(
-              UploadDecisions.putPart(
-                  view, bucket, key, uploadId, part, others.orElse(List.of()), now));
+          done(UploadDecisions.putPart(view, bucket, key, uploadId, part, others, now));
       case IndexCall.CompleteUpload(var complete, var opaqueEtag, var modified, var keys) ->
           CompleteDecision.complete(view, complete, keys, opaqueEtag, modified, now)
               .map(made -> new IndexReply.Info(made.info(), made.sealed()));
@@ -163,8 +160,7 @@ public final class CallDecisions {
       case IndexCall.ListUploads(var query) ->
           new IndexReply.UploadListing(Listings.uploads(view, query));
       case IndexCall.OldestGarbage(var limit, var from) ->
-          new IndexReply.GarbageRuns(
-              GarbageDecisions.oldest(view, from.orElse(Instant.EPOCH), limit));
+          new IndexReply.GarbageRuns(GarbageDecisions.oldest(view, from, limit));
       case IndexCall.ListJobRows(var prefix, var after, var limit) ->
           new IndexReply.JobRows(JobDecisions.list(view, prefix, after, limit));
       case IndexCall.ReadOutbox call -> OutboxReads.page(view, call);

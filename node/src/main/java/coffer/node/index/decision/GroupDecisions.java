@@ -6,7 +6,6 @@ import coffer.node.index.row.IndexView;
 import coffer.node.index.row.LayoutCodec;
 import coffer.node.index.row.RowChanges;
 import coffer.node.peer.Member;
-import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.placement.ChosenGroup;
 import coffer.node.peer.placement.ChosenGroups;
 import coffer.node.peer.placement.GroupDirectory;
@@ -78,11 +77,6 @@ public final class GroupDecisions {
     require(
         group.name().equals(GroupDirectory.OBJECTS) && group.state() == ChosenGroup.State.FOUNDING,
         "This release cannot create that group.");
-    var nodeIds = members.stream().map(Member::nodeId).toList();
-    if (LevelDecisions.stored(view).among(nodeIds).usable() < FeatureLevel.INDEX_NODES.number()) {
-      throw new StoreException(
-          Failure.NOT_SUPPORTED, "Not all nodes support index nodes. Upgrade them first.");
-    }
     // Without a layout, a node could not ask for its share of the blobs.
     require(
         view.get(LayoutCodec.key(group.scope())).isPresent(),

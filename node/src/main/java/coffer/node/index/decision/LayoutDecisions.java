@@ -9,7 +9,6 @@ import coffer.node.index.row.IndexView;
 import coffer.node.index.row.LayoutCodec;
 import coffer.node.index.row.RowChanges;
 import coffer.node.peer.Member;
-import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.placement.Scope;
 import coffer.store.Failure;
 import coffer.store.StoreException;
@@ -39,16 +38,11 @@ public final class LayoutDecisions {
   /** False if the members, the basis or a layout have changed since the caller read them. */
   static Decision<Boolean> store(IndexView view, IndexCall.StoreLayouts call) {
     var members = MemberDecisions.all(view);
-    // A standalone node has no member rows, and no peer that could lack the level.
+    // A standalone node has no member rows.
     if (!members.isEmpty()) {
       var states = members.stream().collect(Collectors.toMap(Member::nodeId, Member::state));
       if (!states.equals(call.members())) {
         return Decision.unchanged(false);
-      }
-      if (LevelDecisions.stored(view).among(states.keySet()).usable()
-          < FeatureLevel.PARTITIONS.number()) {
-        throw new StoreException(
-            Failure.NOT_SUPPORTED, "Not all nodes support layouts. Upgrade them first.");
       }
     }
     var basis = view.get(BasisCodec.key()).map(BasisCodec::decode).orElse(LayoutBasis.NONE);

@@ -5,7 +5,6 @@ import coffer.node.index.row.LevelCodec;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.peer.Member;
-import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.level.Levels;
 import coffer.node.peer.level.Sighting;
 import coffer.store.Failure;
@@ -29,12 +28,11 @@ public final class LevelDecisions {
   /**
    * As {@link MemberDecisions#announce}, for a node that the level admits.
    *
-   * @param stated the node's level; earlier releases state none
+   * @param stated the node's level; a node that states none is refused
    */
   static Decision<String> announce(IndexView view, Member member, Optional<Integer> stated) {
     var stored = stored(view);
-    int level =
-        stated.orElse(Math.min(stored.of(member.nodeId()), FeatureLevel.DOCUMENTS.number()));
+    int level = stated.orElse(Levels.FIRST);
     var refusal = stored.refusal(level);
     if (refusal.isPresent()) {
       throw new StoreException(Failure.INVALID_REQUEST, refusal.get());

@@ -13,7 +13,7 @@ interface Witnesses {
   enum Absent implements Reply {
     /** Its node is opening the index. */
     STARTING,
-    /** It runs an earlier release, or one of the two cannot read its log or rows. */
+    /** One of the two cannot read its log or rows. */
     UNABLE,
     /** Its node took the call, and did not answer in time. */
     SLOW,

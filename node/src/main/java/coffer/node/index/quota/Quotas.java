@@ -15,7 +15,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -41,7 +40,7 @@ public final class Quotas {
   private final Supplier<List<String>> remote;
   private final ZoneUses elsewhere;
   private volatile Supplier<Map<String, Quota>> accounts = Map::of;
-  private volatile BooleanSupplier supported = () -> true;
+
   private long turns;
 
   /**
@@ -69,11 +68,10 @@ public final class Quotas {
    * Begins to enforce the quotas of accounts.
    *
    * @param quotas by account, of only those that have one; must not block
-   * @param allSupport whether the leaders of all groups know the calls about quotas
    */
-  public void start(Supplier<Map<String, Quota>> quotas, BooleanSupplier allSupport) {
+  public void start(Supplier<Map<String, Quota>> quotas) {
     accounts = quotas;
-    supported = allSupport;
+
     own.forEach(
         (name, group) -> group.limitAccounts(quotas, account -> sum(account, remoteFrom(name))));
   }
@@ -91,7 +89,7 @@ public final class Quotas {
     var others = remote.get();
     boolean due =
         turns++ % IDLE_TURNS == 0 || !accounts.get().isEmpty() || !elsewhere.knows(others);
-    if (due && supported.getAsBoolean()) {
+    if (due) {
       elsewhere.refresh(others, DEADLINE);
     }
   }
@@ -124,9 +122,7 @@ public final class Quotas {
 
   /** As {@link coffer.store.bucket.Buckets#use}. */
   public CompletionStage<Optional<QuotaUse>> use(Bucket bucket) {
-    if (!supported.getAsBoolean()) {
-      return CompletableFuture.completedStage(Optional.empty());
-    }
+
     return calls
         .call(groupOf.apply(bucket), new IndexCall.CountUse(Optional.of(bucket)), DEADLINE)
         .thenApply(reply -> ((IndexReply.Uses) reply).uses().map(all -> all.get(bucket.name())));

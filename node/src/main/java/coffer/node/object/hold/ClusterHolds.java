@@ -117,7 +117,7 @@ public final class ClusterHolds implements BlobsInUse, PeerHandler {
         .toCompletableFuture();
   }
 
-  /** A node has no holds if it is still starting, or runs release 0.4.0 or an earlier one. */
+  /** A node has no holds while it is still starting. */
   private static boolean hasNoHolds(Throwable failed) {
     return PeerServer.saysNoHandler(failed);
   }

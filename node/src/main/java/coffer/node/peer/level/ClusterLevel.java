@@ -1,11 +1,8 @@
 package coffer.node.peer.level;
 
-import java.time.Duration;
-import java.util.EnumMap;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The cluster's feature level as this node's rows have it. Answers come from memory; rows that are
@@ -14,8 +11,9 @@ import java.util.concurrent.TimeUnit;
 public final class ClusterLevel {
   private volatile Levels levels = Levels.NONE;
   private volatile int usable = levels.usable();
-  private final Map<FeatureLevel, CompletableFuture<Boolean>> awaited =
-      new EnumMap<>(FeatureLevel.class);
+
+  /** What members have told this node since it started, while their stored level is too low. */
+  private final Map<String, Integer> answers = new ConcurrentHashMap<>();
 
   /** That of a node without peers, which has all that its release has. */
   public static ClusterLevel standalone() {
@@ -32,13 +30,25 @@ public final class ClusterLevel {
   public synchronized void become(Levels stored) {
     levels = stored;
     usable = stored.usable();
-    for (var level : FeatureLevel.values()) {
-      var waiting = reached(level) ? awaited.remove(level) : null;
-      if (waiting != null) {
-        // Not on the thread that applies the log.
-        waiting.completeAsync(() -> true);
-      }
+    answers.keySet().retainAll(Set.copyOf(stored.below(stored.required())));
+  }
+
+  /** Notes the level that a member has told this node. The leader may take a while to store it. */
+  synchronized void answered(String nodeId, int level) {
+    if (levels.of(nodeId) < levels.required()) {
+      answers.put(nodeId, level);
     }
+  }
+
+  /**
+   * Whether the node is a member that is not known to run a release that may take part. After all
+   * nodes were upgraded at once, each is outdated for the others until they have asked it.
+   */
+  public boolean isOutdated(String nodeId) {
+    var known = levels;
+    return known.has(nodeId)
+        && known.of(nodeId) < known.required()
+        && answers.getOrDefault(nodeId, Levels.FIRST) < known.required();
   }
 
   public Levels levels() {
@@ -48,15 +58,5 @@ public final class ClusterLevel {
   /** Whether all members, those that are down too, have what the level stands for. */
   public boolean reached(FeatureLevel level) {
     return usable >= level.number();
-  }
-
-  /** Completes with whether the level is reached within the time. */
-  public synchronized CompletionStage<Boolean> reachedWithin(FeatureLevel level, Duration limit) {
-    return reached(level)
-        ? CompletableFuture.completedStage(true)
-        : awaited
-            .computeIfAbsent(level, _ -> new CompletableFuture<>())
-            .copy()
-            .completeOnTimeout(false, limit.toMillis(), TimeUnit.MILLISECONDS);
   }
 }

@@ -6,41 +6,28 @@ package coffer.node.peer.level;
  * that it has told others.
  */
 public enum FeatureLevel {
-  /** Commit 7904da4, and any node of which nothing is known. */
-  FIRST,
-
-  /** Commit 3bcc319: documents of buckets, access points, and blobs with a file of their own. */
-  DOCUMENTS,
-
-  /**
-   * Repair by partitions, rotated root credentials, ABAC and the block of SSE-C. From this level
-   * on, nodes state theirs when they join, and leaders refuse lower ones.
-   */
-  PARTITIONS,
-
-  /** Release 0.4.0: batch jobs, ended sessions, the guards of replication, and packed shards. */
-  JOBS,
-
-  /**
-   * Release 0.5.0: a replaced certificate authority, retired key material, re-encryption, and index
-   * nodes.
-   */
-  REVOCATION,
+  /** Release 0.5.0. */
+  REVOCATION(5),
 
   /**
    * Release 0.6.0: encrypted log entries, sealed checksums, and a key for each use of a KMS key.
    */
-  SECRECY;
+  SECRECY(6);
 
-  /** The level from which a group may be held by chosen nodes only. */
-  public static final FeatureLevel INDEX_NODES = REVOCATION;
+  /** That of the release before this one. This node talks to no older one. */
+  public static final FeatureLevel OLDEST = REVOCATION;
 
   /** That of this release. */
   public static final FeatureLevel OWN = SECRECY;
 
-  /** As it is stored, sent and shown; from 1. */
-  @SuppressWarnings("EnumOrdinal") // levels are only ever appended
+  private final int number;
+
+  FeatureLevel(int number) {
+    this.number = number;
+  }
+
+  /** As it is stored, sent and shown. */
   public int number() {
-    return ordinal() + 1;
+    return number;
   }
 }

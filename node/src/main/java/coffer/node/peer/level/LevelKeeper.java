@@ -2,17 +2,21 @@ package coffer.node.peer.level;
 
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The task that has the region's leader find out and store the levels of the members. It asks those
- * that hold the level back, and one of the others in turn, which may have been put back from a
- * copy. On every node it ends a release that the cluster has left behind.
+ * The task that finds out the levels of the members. Every node asks those that it refuses as
+ * outdated. The region's leader also asks those that hold the level back, and one of the others in
+ * turn, which may have been put back from a copy, and stores the answers. The task ends a node
+ * whose release the cluster has left behind. One worker owns its state.
  */
 public final class LevelKeeper {
   private static final Logger LOG = LoggerFactory.getLogger(LevelKeeper.class);
@@ -34,6 +38,7 @@ public final class LevelKeeper {
   private final Members members;
   private final Region region;
   private final Runnable restart;
+  private final Set<String> reported = new HashSet<>();
   private int turn;
   private int logged;
 
@@ -57,38 +62,61 @@ public final class LevelKeeper {
     }
     if (levels.refusal(OWN).isPresent()) {
       restart.run();
-    } else if (region.leads()) {
-      var news = news(levels);
-      if (!news.isEmpty() || !levels.raised().equals(levels)) {
-        region.note(news).toCompletableFuture().join();
-      }
+      return;
+    }
+    boolean leads = region.leads();
+    var news = ask(levels, leads ? dueForLeader(levels) : outdated());
+    if (leads && (!news.isEmpty() || !levels.raised().equals(levels))) {
+      region.note(news).toCompletableFuture().join();
     }
   }
 
-  private List<Sighting> news(Levels levels) {
+  private List<Member> outdated() {
+    return members.all().stream().filter(each -> level.isOutdated(each.nodeId())).toList();
+  }
+
+  private List<Member> dueForLeader(Levels levels) {
     var all = members.all().stream().filter(each -> levels.has(each.nodeId())).toList();
-    var answers = new ArrayList<CompletableFuture<Sighting>>();
     turn = (turn + 1) % Math.max(1, all.size());
-    for (int place = 0; place < all.size(); place++) {
-      var member = all.get(place);
-      int known = levels.of(member.nodeId());
-      if (known < OWN || place == turn) {
-        answers.add(
-            ask(member)
-                .exceptionally(silent -> known)
-                .thenApply(answered -> new Sighting(member.nodeId(), known, answered))
-                .toCompletableFuture());
-      }
-    }
-    return answers.stream()
-        .map(CompletableFuture::join)
-        .filter(seen -> seen.answered() != seen.known())
+    return IntStream.range(0, all.size())
+        .filter(place -> place == turn || levels.of(all.get(place).nodeId()) < OWN)
+        .mapToObj(all::get)
         .toList();
   }
 
-  private CompletionStage<Integer> ask(Member member) {
-    return member.nodeId().equals(members.self().nodeId())
-        ? CompletableFuture.completedStage(OWN)
-        : region.ask(member);
+  /** Returns the answers that differ from the stored levels. */
+  private List<Sighting> ask(Levels levels, List<Member> due) {
+    var asked = due.stream().map(member -> ask(member, levels.of(member.nodeId()))).toList();
+    var answers = asked.stream().flatMap(answer -> answer.join().stream()).toList();
+    answers.forEach(seen -> report(seen, levels.required()));
+    return answers.stream().filter(seen -> seen.answered() != seen.known()).toList();
+  }
+
+  private CompletableFuture<Optional<Sighting>> ask(Member member, int known) {
+    var nodeId = member.nodeId();
+    var answer =
+        nodeId.equals(members.self().nodeId())
+            ? CompletableFuture.completedStage(OWN)
+            : region.ask(member);
+    return answer
+        .thenApply(
+            answered -> {
+              level.answered(nodeId, answered);
+              return Optional.of(new Sighting(nodeId, known, answered));
+            })
+        .exceptionally(_ -> Optional.empty())
+        .toCompletableFuture();
+  }
+
+  private void report(Sighting seen, int required) {
+    if (seen.answered() >= required) {
+      reported.remove(seen.nodeId());
+    } else if (reported.add(seen.nodeId())) {
+      LOG.warn(
+          "refusing node {}: its release is too old for this cluster, which needs feature level {}."
+              + " Stop that node and upgrade it",
+          seen.nodeId(),
+          required);
+    }
   }
 }

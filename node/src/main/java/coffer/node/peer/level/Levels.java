@@ -15,7 +15,8 @@ import java.util.TreeMap;
  * @param members the level that each is known to have, by node id
  */
 public record Levels(int cluster, Map<String, Integer> members) {
-  private static final int FIRST = FeatureLevel.FIRST.number();
+  /** The level of a cluster or a node of which nothing is known. */
+  public static final int FIRST = 1;
 
   /** Those of a cluster that has stored none. */
   public static final Levels NONE = new Levels(FIRST, Map.of());
@@ -24,7 +25,7 @@ public record Levels(int cluster, Map<String, Integer> members) {
     members = Collections.unmodifiableMap(new TreeMap<>(members));
   }
 
-  /** The levels of exactly these members; leaders of earlier releases change members alone. */
+  /** The levels of exactly these members. */
   public Levels among(Collection<String> nodeIds) {
     var present = new TreeMap<String, Integer>();
     nodeIds.forEach(nodeId -> present.put(nodeId, of(nodeId)));
@@ -54,8 +55,8 @@ public record Levels(int cluster, Map<String, Integer> members) {
   }
 
   /**
-   * The level whose features may be used: the cluster's, unless a member is below it, because a
-   * leader of an earlier release has admitted it or because its folder was put back from a copy.
+   * The level whose features may be used: the cluster's, unless a member is below it, because its
+   * folder was put back from a copy.
    */
   public int usable() {
     return Math.min(cluster, lowest().orElse(cluster));
@@ -70,16 +71,18 @@ public record Levels(int cluster, Map<String, Integer> members) {
     return members.keySet().stream().filter(nodeId -> of(nodeId) < level).toList();
   }
 
-  /**
-   * Why a node of that level must not take part, if so. Releases that do not state their level
-   * cannot be told apart when they join, so they are refused together or not at all.
-   */
+  /** The lowest level with which a node may take part. */
+  public int required() {
+    return Math.max(cluster, FeatureLevel.OLDEST.number());
+  }
+
+  /** Why a node of that level must not take part, if so; a sentence for that node's operator. */
   public Optional<String> refusal(int level) {
-    return level < cluster && cluster >= FeatureLevel.PARTITIONS.number()
+    return level < required()
         ? Optional.of(
-            ("The cluster has feature level %d, which this node's release does not support."
+            ("The cluster needs feature level %d, which this node's release does not support."
                     + " Upgrade the node to the release of the others.")
-                .formatted(cluster))
+                .formatted(required()))
         : Optional.empty();
   }
 }

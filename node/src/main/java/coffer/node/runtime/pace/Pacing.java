@@ -41,7 +41,7 @@ public final class Pacing {
 
   private static final long PROBE_MS = 3_000;
 
-  /** The most while a node runs without reporting on its clients: the rate of earlier releases. */
+  /** The most while a node runs without reporting on its clients. */
   private static final long BLIND_BYTES_PER_SECOND = 64L << 20;
 
   /** Silence, which does not say that other nodes have no clients. */
@@ -68,7 +68,7 @@ public final class Pacing {
   public interface Peers {
     /**
      * The {@link #report} of each that is reached, by its id; no bytes for one that is too busy to
-     * answer in time, or runs an earlier release. Does not block.
+     * answer in time. Does not block.
      */
     CompletionStage<Map<String, byte[]>> reports();
   }

@@ -1,7 +1,6 @@
 package coffer.node.start.event;
 
 import coffer.iam.binding.PrincipalBinding;
-import coffer.node.index.FeatureCheck;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
@@ -46,7 +45,6 @@ public final class NodeQueues {
             peers.map(others -> forwarded(index, outboxes, others)).orElse(own),
             new LongPolls(),
             new PrincipalBinding(index.keyRing()),
-            () -> index.require(FeatureCheck.EVENTS),
             index::caughtUp);
     outboxes.onAdded(queues.polls()::wake);
     access = new QueueAccess(rows, outboxes, clock);

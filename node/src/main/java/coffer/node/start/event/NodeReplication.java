@@ -3,7 +3,6 @@ package coffer.node.start.event;
 import coffer.http.Gateway;
 import coffer.kms.rootkey.RootKey;
 import coffer.metrics.Metrics;
-import coffer.node.index.FeatureCheck;
 import coffer.node.index.IndexNode;
 import coffer.node.index.outbox.OutboxParts;
 import coffer.node.index.outbox.StoreOutboxes;
@@ -65,7 +64,6 @@ public final class NodeReplication {
             new StrandedBuckets(ring),
             new DestinationOwners(ring),
             failures,
-            () -> index.require(FeatureCheck.REPLICATION_GUARDS),
             index::regionCaughtUp,
             clock);
   }

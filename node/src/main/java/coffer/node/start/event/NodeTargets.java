@@ -6,10 +6,8 @@ import coffer.http.event.webhook.WebhookAccess;
 import coffer.http.event.webhook.Webhooks;
 import coffer.kms.rootkey.RootKey;
 import coffer.node.admin.DropRoutes;
-import coffer.node.index.FeatureCheck;
 import coffer.node.index.IndexNode;
 import coffer.node.replication.SiteTrial;
-import coffer.store.event.OperatorTarget;
 import coffer.store.event.Outboxes;
 import coffer.store.event.Site;
 import coffer.store.event.TargetAccess;
@@ -71,14 +69,7 @@ public final class NodeTargets {
             outboxes,
             failures,
             webhooks,
-            new SiteTrial(secrets::open)::run,
-            target -> index.require(featureOf(target))));
+            new SiteTrial(secrets::open)::run));
     return new WebhookAccess(stored, outboxes);
-  }
-
-  private static String featureOf(OperatorTarget target) {
-    return target instanceof Site site && (site.requiresEncryption() || !site.owners().isEmpty())
-        ? FeatureCheck.REPLICATION_GUARDS
-        : FeatureCheck.EVENTS;
   }
 }

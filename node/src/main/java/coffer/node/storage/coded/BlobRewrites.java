@@ -8,7 +8,6 @@ import coffer.node.storage.BlobStore;
 import coffer.node.storage.BlobWriter;
 import coffer.node.storage.disk.ChunkLayout;
 import coffer.node.storage.disk.LocalBlobs;
-import coffer.node.storage.replica.FileSupport;
 import coffer.node.storage.replica.Pieces;
 import java.util.Arrays;
 import java.util.List;
@@ -30,19 +29,18 @@ public final class BlobRewrites {
   private final Pieces pieces;
   private final ClusterView view;
   private final LocalBlobs local;
-  private final FileSupport files;
+
   private final Suspects.Reports reports;
 
-  BlobRewrites(BlobStore store, PieceReader.Parts reads, FileSupport files) {
+  BlobRewrites(BlobStore store, PieceReader.Parts reads) {
     this.store = store;
     this.pieces = reads.pieces();
     this.view = reads.view();
     this.local = reads.local();
     this.reports = reads.reports();
-    this.files = files;
   }
 
-  /** Whether a blob stays in copies, and a new one of its length would not. */
+  /** Whether the id of a blob forbids coding it, although a new blob of its length is coded. */
   public static boolean suits(String blobId, long storedBytes) {
     return !PieceId.isCodable(blobId)
         && storedBytes >= Coding.SMALL_BYTES_MIN
@@ -52,8 +50,7 @@ public final class BlobRewrites {
   /** Whether new blobs are likely to get all their shards now, with room for both forms. */
   public boolean arePossible(Scope scope) {
     var map = view.map();
-    return files.packsShards()
-        && map.code(scope).isPresent()
+    return map.code(scope).isPresent()
         && scope.among(map.members()).stream().allMatch(pieces::usable)
         && local.drivesAbsent() == 0
         && !local.isRoomScarce();

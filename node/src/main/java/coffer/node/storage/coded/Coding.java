@@ -19,18 +19,11 @@ enum Coding {
   /** Below this, a cell and the sums of any code fit into one chunk. */
   static final long LARGE_BYTES_MIN = 2L << 20;
 
-  /** Until all nodes pack shards, each must have this much, and so merit a file. */
-  private static final long FILE_BYTES_MIN = 512L << 10;
-
   /**
    * @param code without one, large blobs remain codable for a later one
-   * @param packs whether all nodes can store packed shards
    */
-  static Coding of(Optional<Code> code, OptionalLong storedBytes, boolean packs) {
+  static Coding of(Optional<Code> code, OptionalLong storedBytes) {
     long bytes = storedBytes.orElse(Long.MAX_VALUE);
-    if (code.isPresent() && !packs) {
-      return bytes >= code.get().data() * FILE_BYTES_MIN ? LARGE : NEVER;
-    }
     if (bytes >= LARGE_BYTES_MIN) {
       return LARGE;
     }

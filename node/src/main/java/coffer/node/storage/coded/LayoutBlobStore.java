@@ -19,7 +19,6 @@ import coffer.node.storage.disk.DamageReports;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.node.storage.disk.StandaloneBlobStore;
 import coffer.node.storage.replica.ChunkCalls;
-import coffer.node.storage.replica.FileSupport;
 import coffer.node.storage.replica.GarbageQueues;
 import coffer.node.storage.replica.MinRedundancy;
 import coffer.node.storage.replica.PieceWriters;
@@ -50,7 +49,7 @@ public final class LayoutBlobStore implements BlobStore {
   private final StandaloneBlobStore disk;
   private final ChunkCalls calls;
   private final ClusterView view;
-  private final FileSupport files;
+
   private final DamageReports suspects;
   private final MinRedundancy minimum;
   private final CodedWrites writes;
@@ -61,24 +60,21 @@ public final class LayoutBlobStore implements BlobStore {
   private volatile Optional<Discards> discards = Optional.empty();
 
   /**
-   * @param files the layouts of blobs that other nodes support
    * @param suspects receives reports of missing or damaged pieces on this node
    */
   public LayoutBlobStore(
       LocalBlobs local,
       ChunkCalls calls,
       ClusterView view,
-      FileSupport files,
       DamageReports suspects,
       MinRedundancy minimum) {
-    this(local, calls, view, files, suspects, minimum, CodingResources.ofProcess());
+    this(local, calls, view, suspects, minimum, CodingResources.ofProcess());
   }
 
   LayoutBlobStore(
       LocalBlobs local,
       ChunkCalls calls,
       ClusterView view,
-      FileSupport files,
       DamageReports suspects,
       MinRedundancy minimum,
       CodingResources resources) {
@@ -86,7 +82,7 @@ public final class LayoutBlobStore implements BlobStore {
     this.local = local;
     this.calls = calls;
     this.view = view;
-    this.files = files;
+
     this.suspects = suspects;
     disk = new StandaloneBlobStore(local);
     writes = new CodedWrites(resources, minimum);
@@ -101,15 +97,13 @@ public final class LayoutBlobStore implements BlobStore {
   /** The store of a standalone node, with any number of drives. */
   public static LayoutBlobStore standalone(
       LocalBlobs local, ClusterView view, DamageReports suspects, MinRedundancy minimum) {
-    return new LayoutBlobStore(
-        local, ChunkCalls.none(), view, FileSupport.alone(view), suspects, minimum);
+    return new LayoutBlobStore(local, ChunkCalls.none(), view, suspects, minimum);
   }
 
   @Override
   public BlobWriter begin(Scope scope, OptionalLong storedBytes) {
     var map = view.map();
-    return begin(
-        map, scope, storedBytes, Coding.of(map.code(scope), storedBytes, files.packsShards()));
+    return begin(map, scope, storedBytes, Coding.of(map.code(scope), storedBytes));
   }
 
   private BlobWriter begin(ClusterMap map, Scope scope, OptionalLong storedBytes, Coding coding) {
@@ -197,9 +191,9 @@ public final class LayoutBlobStore implements BlobStore {
   }
 
   private String newId(ClusterMap map, Scope scope, OptionalLong storedBytes, Coding coding) {
-    // Only nodes that know all kinds of ids agree on a layout.
+
     boolean laidOut = map.layout(scope).isPresent();
-    var blobId = local.newBlobId(storedBytes, laidOut || files.amongAll(map.members()));
+    var blobId = local.newBlobId(storedBytes);
     return switch (coding) {
       case NEVER -> laidOut ? BlobId.parse(blobId).uncoded().hex() : blobId;
       case SMALL -> BlobId.parse(blobId).small().hex();
@@ -278,7 +272,7 @@ public final class LayoutBlobStore implements BlobStore {
 
   /** The means to code blobs whose ids say that they stay copies. */
   public BlobRewrites rewrites() {
-    return new BlobRewrites(this, reads, files);
+    return new BlobRewrites(this, reads);
   }
 
   public MinRedundancy minRedundancy() {

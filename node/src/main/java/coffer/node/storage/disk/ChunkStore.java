@@ -145,8 +145,8 @@ final class ChunkStore implements AutoCloseable {
   }
 
   /** Creates an id; see {@link BlobId#laneFor}. */
-  BlobId newBlobId(OptionalLong storedBytes, boolean files) {
-    return BlobId.create(BlobId.laneFor(storedBytes, files), clock, random);
+  BlobId newBlobId(OptionalLong storedBytes) {
+    return BlobId.create(BlobId.laneFor(storedBytes), clock, random);
   }
 
   /**

@@ -177,8 +177,8 @@ public final class Disk implements LocalBlobs, AutoCloseable {
   }
 
   @Override
-  public String newBlobId(OptionalLong storedBytes, boolean files) {
-    return store.newBlobId(storedBytes, files).hex();
+  public String newBlobId(OptionalLong storedBytes) {
+    return store.newBlobId(storedBytes).hex();
   }
 
   @Override

@@ -56,16 +56,15 @@ public interface LocalBlobs {
   /** Starts a temporary file; nothing is written before its first bytes. */
   default Spool spool() {
     var unknown = OptionalLong.empty();
-    return new Spool(() -> begin(newBlobId(unknown, /* files= */ true), unknown));
+    return new Spool(() -> begin(newBlobId(unknown), unknown));
   }
 
   /**
    * Creates an id.
    *
    * @param storedBytes the whole length, if known; it selects the storage layout
-   * @param files whether all nodes know blobs with a file of their own
    */
-  String newBlobId(OptionalLong storedBytes, boolean files);
+  String newBlobId(OptionalLong storedBytes);
 
   /**
    * Reads one chunk. Fails with CLOSED rather than wait for a drive that lags behind the others.

@@ -29,7 +29,7 @@ public final class StandaloneBlobStore implements BlobStore {
 
   @Override
   public BlobWriter begin(Scope scope, OptionalLong storedBytes) {
-    var blob = local.begin(local.newBlobId(storedBytes, true), storedBytes);
+    var blob = local.begin(local.newBlobId(storedBytes), storedBytes);
     return new Writer(TimedWriter.of(Timeline.scope(), blob));
   }
 

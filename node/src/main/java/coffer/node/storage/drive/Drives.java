@@ -223,8 +223,8 @@ public final class Drives implements LocalBlobs, AutoCloseable {
   }
 
   @Override
-  public String newBlobId(OptionalLong storedBytes, boolean files) {
-    return BlobId.create(BlobId.laneFor(storedBytes, files), set.setup.clock(), random).hex();
+  public String newBlobId(OptionalLong storedBytes) {
+    return BlobId.create(BlobId.laneFor(storedBytes), set.setup.clock(), random).hex();
   }
 
   @Override

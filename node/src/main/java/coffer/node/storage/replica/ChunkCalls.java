@@ -32,7 +32,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -269,19 +268,12 @@ public final class ChunkCalls {
     return patientCall(from, path, NO_BYTES);
   }
 
-  /**
-   * Reads some bytes of one chunk. Releases up to 0.4.0 refuse the call, and send the whole chunk.
-   */
+  /** Reads some bytes of one chunk. */
   CompletionStage<byte[]> readRange(Member from, String blobId, StoredRange range) {
     var path =
         path(
             ChunkPaths.RANGE, blobId, String.valueOf(range.from()), String.valueOf(range.length()));
-    return patientCall(from, path, NO_BYTES)
-        .exceptionallyCompose(
-            failed ->
-                PeerException.hasStatus(failed, ChunkPaths.MALFORMED)
-                    ? read(from, blobId, range.firstChunk()).thenApply(range::copyFrom)
-                    : CompletableFuture.failedFuture(failed));
+    return patientCall(from, path, NO_BYTES);
   }
 
   /**
@@ -302,7 +294,7 @@ public final class ChunkCalls {
     return all;
   }
 
-  /** The {@link VacantPartitions} of a node. Releases up to 0.4.0 refuse the call. */
+  /** The {@link VacantPartitions} of a node. */
   CompletionStage<BitSet> vacant(Member from) {
     return call(from, path(ChunkPaths.VACANT), NO_BYTES, TIMEOUT).thenApply(BitSet::valueOf);
   }
@@ -327,26 +319,12 @@ public final class ChunkCalls {
   }
 
   /**
-   * As {@link LocalBlobs#pieces}. Releases without pieces refuse the call, and are asked by {@link
-   * #held}; they tell no lengths.
+   * As {@link LocalBlobs#pieces}.
    *
    * @param blobIds at most 4096
    */
   CompletionStage<List<HeldBlob>> pieces(Member from, List<String> blobIds) {
-    return call(from, path(ChunkPaths.PIECES), ids(blobIds), TIMEOUT)
-        .thenApply(PieceList::decode)
-        .exceptionallyCompose(
-            failed ->
-                PeerException.hasStatus(failed, ChunkPaths.MALFORMED)
-                    ? held(from, blobIds).thenApply(held -> copies(blobIds, held))
-                    : CompletableFuture.failedFuture(failed));
-  }
-
-  private static List<HeldBlob> copies(List<String> blobIds, int[] held) {
-    return IntStream.range(0, held.length)
-        .filter(at -> held[at] > 0)
-        .mapToObj(at -> new HeldBlob(blobIds.get(at), held[at], 0))
-        .toList();
+    return call(from, path(ChunkPaths.PIECES), ids(blobIds), TIMEOUT).thenApply(PieceList::decode);
   }
 
   /** As {@link LocalBlobs#sums}. */

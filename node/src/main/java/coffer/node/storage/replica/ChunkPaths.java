@@ -29,7 +29,7 @@ final class ChunkPaths {
   /** Limit of blobs in a call of {@link #DELETE}, {@link #HELD} or {@link #PIECES}. */
   static final int BLOBS_MAX = 4096;
 
-  /** The reason that tells a full drive from one out of service; up to 0.3.0, none does. */
+  /** The reason that tells a full drive from one out of service. */
   static final String FULL = "storage full";
 
   static final int FULL_OR_CLOSED = 503;

@@ -147,8 +147,7 @@ public final class GarbageQueues {
 
     /**
      * Reuses an answer that is younger than half the garbage's age. The other half is for the last
-     * writes of its pieces. A node that refuses the question, as releases up to 0.4.0 do, may hold
-     * anything.
+     * writes of its pieces. A node that does not answer may hold anything.
      */
     CompletionStage<BitSet> vacantPartitions(Member node, Duration garbageAge) {
       long now = nanoTime.getAsLong();

@@ -164,17 +164,17 @@ final class DiscoveryTest {
     var staleId = stale.member().nodeId();
     var addedId = added.member().nodeId();
     var rosters = start(stale, at(stale)).book.rosters();
-    rosters.applied(new Roster(1, 5, Set.of(staleId, removedId), true));
-    stale.server().guard(new PeerGate(_ -> false, rosters::excludes));
+    rosters.applied(new Roster(1, 5, Set.of(staleId, removedId)));
+    stale.server().guard(new PeerGate(_ -> false, rosters::excludes, _ -> false));
     var leader = start(added, at(stale, added));
     assertTrue(rosters.excludes(addedId));
 
-    leader.book.rosters().applied(new Roster(2, 9, Set.of(staleId, addedId), true));
+    leader.book.rosters().applied(new Roster(2, 9, Set.of(staleId, addedId)));
     assertFalse(leader.givesWay());
     assertFalse(rosters.excludes(addedId));
     assertTrue(rosters.excludes(removedId));
 
-    leader.book.rosters().applied(new Roster(1_002, 12, Set.of(addedId), true));
+    leader.book.rosters().applied(new Roster(1_002, 12, Set.of(addedId)));
     assertFalse(leader.givesWay());
     assertFalse(rosters.excludes(staleId));
   }
@@ -183,7 +183,7 @@ final class DiscoveryTest {
   void fencedNodeLearnsItAtTheNewAddressOfAnother() {
     var one = node("a");
     var two = node("b");
-    one.server().guard(new PeerGate(two.member().nodeId()::equals, _ -> false));
+    one.server().guard(new PeerGate(two.member().nodeId()::equals, _ -> false, _ -> false));
     assertTrue(
         assertThrows(StartException.class, () -> start(two, at(two), one))
             .getMessage()

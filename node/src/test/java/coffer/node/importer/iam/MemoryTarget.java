@@ -25,7 +25,6 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /** The real IAM service in memory, as the target of an import. */
@@ -49,8 +48,7 @@ final class MemoryTarget {
           new KeyUses(ring, iam.directory(), Clock.systemUTC(), "us-east-1"));
 
   MemoryTarget() {
-    iam.importKeysWith(
-        new KeyImportHost(ACCOUNT, id -> false, () -> CompletableFuture.completedStage(null)));
+    iam.importKeysWith(new KeyImportHost(ACCOUNT, id -> false));
   }
 
   XmlElement call(String action, Map<String, String> parameters) {

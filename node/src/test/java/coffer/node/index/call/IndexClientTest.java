@@ -171,7 +171,7 @@ final class IndexClientTest {
     call(0, new IndexCall.CreateBucket(BUCKET));
     cluster.nodes.getFirst().group.requireOfNewBlobs(blob -> !blob.holders().contains("removed"));
     var uncommitted = new UncommittedBlobs();
-    var calls = uncommitted.attachedTo(cluster.nodes.get(1).client, () -> true);
+    var calls = uncommitted.attachedTo(cluster.nodes.get(1).client);
     var extent = Samples.extent(1, 1, 1, Samples.run(1));
     var put = new IndexCall.Put(BUCKET, Samples.object("log", "e", extent), WriteCondition.NONE);
     uncommitted.add(new PlacedBlob("region", Samples.id(1), List.of("removed"), 1, 0));
@@ -180,7 +180,7 @@ final class IndexClientTest {
             put,
             append(0),
             new IndexCall.Attributed(Origin.STORE, put),
-            new IndexCall.PutPart(BUCKET, "log", Samples.id(7), extent, Optional.empty()),
+            new IndexCall.PutPart(BUCKET, "log", Samples.id(7), extent, List.of()),
             new IndexCall.ReplaceBlob(new byte[] {1}, Samples.id(2), Samples.id(1)))) {
       assertRefused(Failure.UNAVAILABLE, calls.call("region", commit, IndexCalls.DEADLINE));
     }

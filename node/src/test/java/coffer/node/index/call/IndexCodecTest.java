@@ -157,7 +157,7 @@ final class IndexCodecTest {
                 ObjectEncryption.SSE_S3,
                 new SealedKey(SealedKey.Purpose.STORE, "arn", Map.of("a", "b"), new byte[] {2}),
                 List.of(new byte[] {3})),
-            Optional.of(true)),
+            true),
         new IndexCall.ListStreams(StreamOwner.upload(bucket, "k", "u"), 3, Optional.of(5)),
         new IndexCall.ReplaceStreams(
             StreamOwner.version(bucket, "k", "null"),
@@ -172,8 +172,7 @@ final class IndexCodecTest {
             new Objects.Rename(
                 bucket, "a", "b", condition, WriteCondition.NONE, Optional.of("token"))),
         new IndexCall.CreateUpload(bucket, upload),
-        new IndexCall.PutPart(
-            bucket, "k", "u", Samples.extent(3, 4, 5, Samples.run(6)), Optional.empty()),
+        new IndexCall.PutPart(bucket, "k", "u", Samples.extent(3, 4, 5, Samples.run(6)), List.of()),
         new IndexCall.CompleteUpload(
             complete,
             "etag",
@@ -232,7 +231,7 @@ final class IndexCodecTest {
         new IndexCall.FindUpload(bucket, "k", "u"),
         new IndexCall.ListParts(bucket, upload.upload(), 1, 2),
         new IndexCall.ListUploads(new Uploads.ListQuery(bucket, "p", "/", "a", "b", 5)),
-        new IndexCall.OldestGarbage(9, Optional.empty()),
+        new IndexCall.OldestGarbage(9, Instant.EPOCH),
         new IndexCall.CountUse(Optional.empty()),
         new IndexCall.CheckRoom(Samples.bucket("general", 1), 1L << 40),
         new IndexCall.Barrier(Optional.of(new VoterTerm("n1", 7))));
@@ -426,7 +425,7 @@ final class IndexCodecTest {
   }
 
   @Test
-  void findOfEarlierVersionReturnsWholeObject() throws IOException {
+  void findWithoutOptionsReturnsWholeObject() throws IOException {
     var mapper = new CBORMapper();
     var find =
         new IndexCall.Find(
@@ -443,7 +442,7 @@ final class IndexCodecTest {
   }
 
   @Test
-  void deleteOfEarlierVersionIsUnconditional() throws IOException {
+  void deleteWithoutAJudgedStateIsUnconditional() throws IOException {
     var mapper = new CBORMapper();
     var bucket = Samples.bucket("general", 2);
     var delete = new IndexCall.Delete(bucket, "k", WriteCondition.NONE, Optional.empty());

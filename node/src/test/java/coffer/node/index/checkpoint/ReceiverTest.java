@@ -372,8 +372,8 @@ final class ReceiverTest {
   }
 
   @Test
-  void earlierReleaseIsAskedForStreamUnlessAnotherNodeSendsFiles() throws IOException {
-    source.earlierRelease = true;
+  void nodeWithoutFilesIsAskedForStreamUnlessAnotherNodeSendsFiles() throws IOException {
+    source.sendsNoFiles = true;
     assertFalse(behind.catchUp());
     other.write(ENTRIES);
     behind.knows(source, other);

@@ -45,7 +45,7 @@ final class TestNode implements PeerCalls, AutoCloseable {
   long sent;
 
   long breaksAt = Long.MAX_VALUE;
-  boolean earlierRelease;
+  boolean sendsNoFiles;
   Consumer<Request> beforeAnswer = request -> {};
 
   IndexRows rows;
@@ -114,7 +114,7 @@ final class TestNode implements PeerCalls, AutoCloseable {
 
   @Override
   public InputStream open(Member to, String path, Duration timeout) throws IOException {
-    if (earlierRelease) {
+    if (sendsNoFiles) {
       throw new PeerException(PeerException.Kind.REFUSED, 404, "no such group here");
     }
     if (sent >= breaksAt) {

@@ -114,12 +114,12 @@ final class CommitKeysTest {
         new IndexCall.Append(bucket, object, 0, WriteCondition.NONE),
         new IndexCall.CreateUpload(
             bucket, new UploadRecord(Samples.upload("k", "u").upload(), under)),
-        new IndexCall.PutPart(bucket, "k", "u", extent(under), Optional.empty()),
+        new IndexCall.PutPart(bucket, "k", "u", extent(under), List.of()),
         replacement(Samples.SEALED, under),
         completion(under, under),
         // Only the part has a key that the check can object to.
         completion(new SealedKey(under.purpose(), under.keyArn(), Map.of(), new byte[1]), under),
-        new IndexCall.Reencrypt(bucket, "k", Optional.empty(), rewrapped, Optional.empty()));
+        new IndexCall.Reencrypt(bucket, "k", Optional.empty(), rewrapped, false));
   }
 
   private void assertRefused(S3Error error, List<IndexCall.Write> writes) {

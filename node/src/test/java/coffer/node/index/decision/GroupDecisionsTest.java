@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
 final class GroupDecisionsTest {
-  private static final int LEVEL = FeatureLevel.INDEX_NODES.number();
+  private static final int LEVEL = FeatureLevel.OLDEST.number();
   private static final Scope REGION = new Scope.Region();
 
   private final MapView view = new MapView();
@@ -90,9 +90,7 @@ final class GroupDecisionsTest {
   }
 
   @Test
-  void groupNeedsTheLevelALayoutAndActiveMembers() {
-    List.of("a", "b", "c").forEach(id -> announce(node(id), LEVEL - 1));
-    assertRefused("Upgrade", () -> plan("a", "b", "c"));
+  void groupNeedsALayoutAndActiveMembers() {
     List.of("a", "b", "c").forEach(id -> announce(node(id), LEVEL));
     assertRefused("need a layout", () -> plan("a", "b", "c"));
     cluster(LEVEL);

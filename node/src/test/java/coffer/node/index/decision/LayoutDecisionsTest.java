@@ -14,6 +14,7 @@ import coffer.node.index.row.BasisCodec;
 import coffer.node.index.row.CorruptRowException;
 import coffer.node.index.row.LayoutCodec;
 import coffer.node.peer.Member;
+import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.placement.Code;
 import coffer.node.peer.placement.Layout;
 import coffer.node.peer.placement.Partitions;
@@ -47,9 +48,9 @@ final class LayoutDecisionsTest {
     return LayoutCodec.encode(new ScopeLayout(layout(version, 2), Optional.empty()));
   }
 
-  private void announce(int level) {
+  private void announce() {
     var member = new Member("a", "zone", "10.0.0.1", 1, "peer", Member.State.ACTIVE, "");
-    view.apply(LevelDecisions.announce(view, member, Optional.of(level)));
+    view.apply(LevelDecisions.announce(view, member, Optional.of(FeatureLevel.OWN.number())));
   }
 
   private boolean store(
@@ -64,7 +65,7 @@ final class LayoutDecisionsTest {
 
   @Test
   void rowsRoundTripForAnyNumberOfNodes() {
-    announce(3);
+    announce();
     var basis =
         new LayoutBasis(
             0,
@@ -92,7 +93,7 @@ final class LayoutDecisionsTest {
 
   @Test
   void changeFromOutdatedRowsOrMembersDoesNotCount() {
-    announce(3);
+    announce();
     var first = LayoutBasis.NONE.next();
     assertTrue(store(MEMBERS, first, Optional.of(row(5))));
     var stored = LayoutDecisions.stored(view);
@@ -105,11 +106,8 @@ final class LayoutDecisionsTest {
   }
 
   @Test
-  void clusterBelowTheLevelGetsNoRowsAndAStandaloneNodeDoes() {
+  void standaloneNodeGetsRowsWithoutMembers() {
     assertTrue(store(MEMBERS, LayoutBasis.NONE.next(), Optional.of(row(1))));
-    announce(2);
-    var next = LayoutBasis.NONE.next().next();
-    assertThrows(StoreException.class, () -> store(MEMBERS, next, Optional.of(row(2))));
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.peer.Member;
+import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.level.Levels;
 import coffer.node.peer.level.Sighting;
 import coffer.store.StoreException;
@@ -31,7 +32,7 @@ final class LevelDecisionsTest {
     announce(node, Optional.of(stated));
   }
 
-  /** As a leader of an earlier release does it. */
+  /** Members without a level, as the first releases stored them. */
   private void admit(String... nodes) {
     for (var node : nodes) {
       view.apply(MemberDecisions.announce(view, member(node)));
@@ -48,91 +49,99 @@ final class LevelDecisionsTest {
 
   @Test
   void newClusterHasTheLevelOfItsFounder() {
-    announce("a", 3);
+    announce("a", 6);
 
-    assertEquals(new Levels(3, Map.of("a", 3)), stored());
-    assertTrue(LevelDecisions.announce(view, member("a"), Optional.of(3)).changes().isEmpty());
+    assertEquals(new Levels(6, Map.of("a", 6)), stored());
+    assertTrue(LevelDecisions.announce(view, member("a"), Optional.of(6)).changes().isEmpty());
   }
 
   @Test
   void levelRisesWithTheLastMember() {
     admit("a", "b", "c");
-    note(new Sighting("a", 1, 3), new Sighting("b", 1, 2));
+    note(new Sighting("a", 1, 6), new Sighting("b", 1, 5));
     assertEquals(1, stored().cluster(), "c is down");
 
-    note(new Sighting("c", 1, 3));
-    assertEquals(2, stored().cluster());
+    note(new Sighting("c", 1, 6));
+    assertEquals(5, stored().cluster());
 
-    note(new Sighting("b", 2, 3));
-    assertEquals(3, stored().cluster());
+    note(new Sighting("b", 5, 6));
+    assertEquals(6, stored().cluster());
   }
 
   @Test
   void nodeThatJoinsBeforeTheRiseHoldsItBackUntilItIsRemoved() {
     admit("a");
-    announce("b", UNSTATED);
-    note(new Sighting("a", 1, 3));
-    assertEquals(List.of("b"), stored().below(3));
-    assertEquals(1, stored().cluster());
+    announce("b", 5);
+    note(new Sighting("a", 1, 6));
+    assertEquals(List.of("b"), stored().below(6));
+    assertEquals(5, stored().cluster());
 
     view.apply(MemberDecisions.remove(view, "b", false));
-    note(new Sighting("b", 1, 2));
-    assertEquals(new Levels(3, Map.of("a", 3)), stored());
+    note(new Sighting("b", 5, 5));
+    assertEquals(new Levels(6, Map.of("a", 6)), stored());
   }
 
   @Test
   void earlierReleasesAreRefusedAfterTheRise() {
-    announce("a", 3);
+    announce("a", 6);
 
     // A new node, one in place of a, and a itself.
     for (var node : List.of("b", "a2", "a")) {
-      var refused = assertThrows(StoreException.class, () -> announce(node, UNSTATED));
-      assertTrue(String.valueOf(refused.getMessage()).contains("has feature level 3"));
+      var refused = assertThrows(StoreException.class, () -> announce(node, 5));
+      assertTrue(String.valueOf(refused.getMessage()).contains("needs feature level 6"));
     }
     assertEquals(List.of(member("a")), MemberDecisions.all(view));
   }
 
   @Test
-  void thisReleaseIsRefusedByTheClusterOfALaterOne() {
-    announce("a", 4);
+  void releaseThatIsTooOldIsRefusedWhateverTheStoredLevel() {
+    admit("a");
 
-    assertThrows(StoreException.class, () -> announce("b", 3));
+    assertThrows(StoreException.class, () -> announce("b", FeatureLevel.OLDEST.number() - 1));
+    assertThrows(StoreException.class, () -> announce("b", UNSTATED));
+  }
+
+  @Test
+  void thisReleaseIsRefusedByTheClusterOfALaterOne() {
+    announce("a", 7);
+
+    assertThrows(StoreException.class, () -> announce("b", 6));
   }
 
   @Test
   void replacedNodeHoldsNothingBack() {
     admit("a");
-    announce("a2", 3);
+    announce("a2", 6);
 
-    assertEquals(new Levels(3, Map.of("a2", 3)), stored());
+    assertEquals(new Levels(6, Map.of("a2", 6)), stored());
   }
 
   @Test
   void answerFromBeforeAnUpgradeDoesNotCount() {
     admit("a");
-    announce("a", 3);
-    note(new Sighting("a", 1, 2));
+    announce("a", 6);
+    note(new Sighting("a", 1, 5));
 
-    assertEquals(new Levels(3, Map.of("a", 3)), stored());
+    assertEquals(new Levels(6, Map.of("a", 6)), stored());
   }
 
   @Test
   void memberThatGoesBackBeforeTheRiseHoldsItBack() {
     admit("a", "b");
-    announce("a", 3);
-    announce("a", UNSTATED);
-    announce("b", 3);
+    announce("a", 6);
+    announce("a", 5);
+    announce("b", 6);
 
-    assertEquals(new Levels(2, Map.of("a", 2, "b", 3)), stored());
+    assertEquals(new Levels(5, Map.of("a", 5, "b", 6)), stored());
   }
 
   @Test
   void memberBelowTheLevelSuspendsItsFeaturesButDoesNotLowerIt() {
-    announce("a", 3);
-    announce("b", 3);
-    note(new Sighting("b", 3, 2));
+    announce("a", 6);
+    announce("b", 6);
+    note(new Sighting("b", 6, 5));
 
-    assertEquals(3, stored().cluster());
-    assertEquals(2, stored().usable());
+    assertEquals(6, stored().cluster());
+    assertEquals(5, stored().usable());
   }
 }

@@ -25,7 +25,8 @@ final class RemovedReplicaTest {
   private TestCluster.Member start(TestCluster.Member member, ClusterAuthority authority) {
     var name = new NodeName(PeerNode.CLUSTER, PeerNode.ZONE, member.name);
     var tls = new NodeTls(authority, name, List.of("127.0.0.1"));
-    var context = RevocableTls.ofMembers(tls, new PeerGate(_ -> false, removed::contains));
+    var context =
+        RevocableTls.ofMembers(tls, new PeerGate(_ -> false, removed::contains, _ -> false));
     return member.start(
         new PeerTransport(new InetSocketAddress("127.0.0.1", member.port), context));
   }

@@ -41,7 +41,7 @@ final class DividedAccountsTest {
   @Test
   void accountWithAQuotaGetsNewBucketsOnceItsOlderOnesAreGone() {
     var quota = new Quota(Optional.of(10L), Optional.empty());
-    index.quotas().start(() -> Map.of(ACCOUNT, quota), () -> true);
+    index.quotas().start(() -> Map.of(ACCOUNT, quota));
     get(index.createBucket(bucket("old", 1)));
     groups.list(State.READY);
     assertEquals(Failure.INVALID_BUCKET_STATE, refusal(index.createBucket(bucket("new", 2))));

@@ -135,11 +135,7 @@ final class QuotaCheckTest {
       case 2 -> new IndexCall.CreateUpload(bucket, upload);
       case 3, 4 ->
           new IndexCall.PutPart(
-              bucket,
-              key,
-              id,
-              extent(1 + random.nextInt(2), random.nextInt(100)),
-              Optional.empty());
+              bucket, key, id, extent(1 + random.nextInt(2), random.nextInt(100)), List.of());
       case 5 -> new IndexCall.AbortUpload(bucket, key, id);
       case 6 -> complete(bucket, upload.upload());
       default ->
@@ -258,7 +254,7 @@ final class QuotaCheckTest {
       assertEquals(Optional.empty(), refusal(quotas.nextBatch(), decide(put(PLAIN, "a", 1))));
 
       var quota = new Quota(Optional.of(100L), Optional.empty());
-      all.start(() -> Map.of(PLAIN.account(), quota), () -> true);
+      all.start(() -> Map.of(PLAIN.account(), quota));
       assertEquals(
           Optional.of(Failure.INVALID_BUCKET_STATE),
           refusal(quotas.nextBatch(), decide(put(PLAIN, "a", 1))));
@@ -283,7 +279,7 @@ final class QuotaCheckTest {
               Map.of("region", new GroupQuotas(region.counters()), "objects", quotas),
               _ -> "objects",
               () -> List.of("objects"));
-      all.start(Map::of, () -> true);
+      all.start(Map::of);
       assertEquals(Optional.empty(), all.useOfAccount(PLAIN.account()));
       all.askZones();
       assertEquals(Optional.of(new QuotaUse(90, 3)), all.useOfAccount(PLAIN.account()));
@@ -322,7 +318,7 @@ final class QuotaCheckTest {
       apply(abort);
     }
     for (var id : List.of("u1001", "u3998")) {
-      apply(decide(new IndexCall.PutPart(bucket, "k", id, extent(2, 7), Optional.empty())));
+      apply(decide(new IndexCall.PutPart(bucket, "k", id, extent(2, 7), List.of())));
     }
     countAll(rows);
     assertEquals(new QuotaUse(29_994, 2998), use(rows));

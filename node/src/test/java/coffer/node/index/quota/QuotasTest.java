@@ -38,7 +38,7 @@ final class QuotasTest {
 
   @Test
   void silentZoneKeepsItsLastFigureAndAnUnheardOneCountsAsEmpty() {
-    quotas.start(() -> Map.of("1", bytes(100)), () -> true);
+    quotas.start(() -> Map.of("1", bytes(100)));
     reachable.put("a", 10L);
     quotas.askZones();
     assertEquals(Optional.empty(), quotas.useOfAccount("1"));
@@ -53,14 +53,6 @@ final class QuotasTest {
     zones.remove("a");
     quotas.askZones();
     assertEquals(Optional.of(new QuotaUse(5, 1)), quotas.useOfAccount("1"));
-  }
-
-  @Test
-  void leadersOfEarlierReleasesAreNotAsked() {
-    quotas.start(Map::of, () -> false);
-    reachable.putAll(Map.of("a", 1L, "b", 1L));
-    quotas.askZones();
-    assertEquals(Optional.empty(), quotas.useOfAccount("1"));
   }
 
   @Test

@@ -45,7 +45,7 @@ final class ClusterHoldsTest {
   }
 
   @Test
-  void earlierReleaseDelaysNothing() {
+  void startingNodeDelaysNothing() {
     failWith(new PeerException(PeerException.Kind.REFUSED, 503, "no handler for this path"));
     assertEquals(Optional.of(Set.of()), inUse());
   }

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +17,8 @@ import org.junit.jupiter.api.Test;
 
 final class LevelKeeperTest implements Members, LevelKeeper.Region {
   private static final int OWN = FeatureLevel.OWN.number();
+
+  private static final int OLDEST = FeatureLevel.OLDEST.number();
 
   private final ClusterLevel level = new ClusterLevel();
 
@@ -76,13 +77,39 @@ final class LevelKeeperTest implements Members, LevelKeeper.Region {
   }
 
   @Test
-  void followerAsksNobody() {
-    store(1, 1);
+  void followerAsksNobodyWhoMayTakePart() {
+    store(OLDEST, OLDEST);
     leads = false;
     keeper.check();
 
     assertEquals(0, questions);
     assertEquals(List.of(), noted);
+  }
+
+  @Test
+  void nodesThatWereUpgradedAtOnceAdmitEachOtherWithoutALeader() {
+    store(OLDEST - 1, OLDEST - 1);
+    leads = false;
+    answers.put("c", OLDEST - 1);
+    assertTrue(level.isOutdated("b") && level.isOutdated("c"));
+
+    keeper.check();
+
+    assertFalse(level.isOutdated("b"));
+    assertTrue(level.isOutdated("c"));
+    assertFalse(level.isOutdated("joining"), "the leader judges it by its announcement");
+    assertEquals(List.of(), noted);
+  }
+
+  @Test
+  void earlierAnswerDoesNotAdmitANodeThatWasPutBack() {
+    store(OLDEST - 1, OLDEST - 1);
+    keeper.check();
+    store(OWN, OWN);
+
+    level.become(level.levels().with("b", OLDEST));
+
+    assertTrue(level.isOutdated("b"));
   }
 
   @Test
@@ -111,22 +138,5 @@ final class LevelKeeperTest implements Members, LevelKeeper.Region {
     store(OWN + 1, OWN + 1);
     keeper.check();
     assertEquals(1, restarts);
-  }
-
-  @Test
-  void waitingEndsWithTheRise() {
-    var later = level.reachedWithin(FeatureLevel.JOBS, Duration.ofMinutes(1)).toCompletableFuture();
-    var waiting =
-        level.reachedWithin(FeatureLevel.PARTITIONS, Duration.ofMinutes(1)).toCompletableFuture();
-    store(2, 2);
-    assertFalse(waiting.isDone());
-
-    store(3, 3);
-    assertTrue(waiting.join(), "although nodes of release 0.3.0 remain");
-    assertFalse(later.isDone());
-
-    store(3, 2);
-    assertFalse(
-        level.reachedWithin(FeatureLevel.PARTITIONS, Duration.ZERO).toCompletableFuture().join());
   }
 }

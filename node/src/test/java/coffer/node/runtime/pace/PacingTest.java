@@ -91,7 +91,7 @@ final class PacingTest {
   }
 
   @Test
-  void nodeOfAnEarlierReleaseKeepsItsRate() throws InterruptedException {
+  void nodeThatDoesNotReportLimitsTheRate() throws InterruptedException {
     store.repairing.watchPeers(() -> CompletableFuture.completedStage(Map.of("b", new byte[0])));
     assertEquals(64, store.run(20).mibPerSecond(), 2);
   }

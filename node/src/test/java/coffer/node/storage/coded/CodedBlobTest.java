@@ -52,7 +52,7 @@ final class CodedBlobTest {
     for (long boundary :
         List.of(2L, row, (long) CHUNK, stripe - row, stripe, stripe + CHUNK, 2 * stripe)) {
       for (long length = boundary - 1; length <= boundary + 1; length++) {
-        var id = nodes.node(0).disk.newBlobId(OptionalLong.empty(), true);
+        var id = nodes.node(0).disk.newBlobId(OptionalLong.empty());
         var known = nodes.node(0).blobs.restore(REGION, id, length);
         for (var writer : List.of(known, nodes.node(0).blobs.begin(REGION, OptionalLong.empty()))) {
           nodes.transfers.reused.clear();
@@ -95,12 +95,11 @@ final class CodedBlobTest {
   }
 
   @Test
-  void idsStayThoseOfEarlierReleasesWithoutALayout() {
+  void largeBlobsStayCodableWithoutALayout() {
     var lone = new MemoryCluster(1, 1, 1);
     assertTrue(lone.transfers.write(CHUNK).startsWith("03"));
     cluster.layout = Optional.empty();
-    assertTrue(
-        cluster.transfers.write(CHUNK).startsWith("01"), "the others have not said what they know");
+    assertTrue(cluster.transfers.write(CHUNK).startsWith("03"));
   }
 
   @Test

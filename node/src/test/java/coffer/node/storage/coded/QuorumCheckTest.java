@@ -78,7 +78,7 @@ final class QuorumCheckTest {
                 new PieceWriters(node.disk, node.calls, node.member, false),
                 ClusterMap.hashed(node.all()),
                 new Scope.Region(),
-                node.disk.newBlobId(length, true),
+                node.disk.newBlobId(length),
                 length);
     var check = new QuorumCheck(nodes("a1 a2"), 0, violations);
     var checked = new ReportingWriter(oneCopy, flushed -> check.require("blob", flushed));

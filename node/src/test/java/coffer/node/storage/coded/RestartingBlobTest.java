@@ -290,7 +290,7 @@ final class RestartingBlobTest {
 
   @Test
   void restoreKeepsItsIdAndSoLeavesNoShortPieces() {
-    var id = gateway.disk.newBlobId(OptionalLong.empty(), true);
+    var id = gateway.disk.newBlobId(OptionalLong.empty());
     var writer = gateway.blobs.restore(REGION, id, LENGTH);
     get(cluster.transfers.append(writer, 0, 12, LENGTH));
     cluster.node(2).down = true;

@@ -47,14 +47,6 @@ final class SlowClientsTest {
   }
 
   @Test
-  void earlierReleaseSendsWholeCells() {
-    var blob = cluster.transfers.write(4L * CHUNK);
-    cluster.node(0).unknown = path -> path.startsWith("range/");
-    readBySegments(cluster.node(5).blobs.open(REGION, blob, 4L * CHUNK), CHUNK);
-    assertEquals(8, cluster.network.calls("read/"));
-  }
-
-  @Test
   void rangeOnANodeThatHangsFailsSoon() {
     var reader =
         cluster.node(5).blobs.open(REGION, cluster.transfers.write(4L * CHUNK), 4L * CHUNK);

@@ -31,18 +31,16 @@ final class SmallBlobsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "5+4, 131071, true, NEVER",
-    "5+4, 131072, true, SMALL",
-    "2+1, 2097151, true, SMALL",
-    "5+4, 2097152, true, LARGE",
-    "5+4, 2621439, false, NEVER",
-    "5+4, 2621440, false, LARGE",
-    ", 2097151, true, NEVER",
-    ", 2097152, true, LARGE"
+    "5+4, 131071, NEVER",
+    "5+4, 131072, SMALL",
+    "2+1, 2097151, SMALL",
+    "5+4, 2097152, LARGE",
+    ", 2097151, NEVER",
+    ", 2097152, LARGE"
   })
-  void codingFollowsSizeAndFeatureLevel(String code, long bytes, boolean packs, Coding coding) {
+  void codingFollowsSize(String code, long bytes, Coding coding) {
     var parsed = Optional.ofNullable(code).map(Code::parse);
-    assertEquals(coding, Coding.of(parsed, OptionalLong.of(bytes), packs));
+    assertEquals(coding, Coding.of(parsed, OptionalLong.of(bytes)));
   }
 
   @Test

@@ -17,7 +17,6 @@ import coffer.node.storage.StoredRange;
 import coffer.node.storage.disk.DamageReports;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.node.storage.replica.ChunkCalls;
-import coffer.node.storage.replica.FileSupport;
 import coffer.node.storage.replica.MinRedundancy;
 import coffer.store.StoreException;
 import java.util.ArrayList;
@@ -73,8 +72,7 @@ public final class Transfers {
   /** Creates a node's store, which codes on the caller's thread and goes by the cluster's time. */
   public LayoutBlobStore blobStore(
       LocalBlobs disk, ChunkCalls calls, ClusterView view, DamageReports reports) {
-    return new LayoutBlobStore(
-        disk, calls, view, FileSupport.alone(view), reports, new MinRedundancy(0), resources);
+    return new LayoutBlobStore(disk, calls, view, reports, new MinRedundancy(0), resources);
   }
 
   /** Lets every writer look at its nodes and its client so many times. */

@@ -59,15 +59,6 @@ final class ChunkStoreTest {
     }
   }
 
-  @Test
-  void lengthSelectsLane() {
-    try (var store = ChunkStore.open(folder, CLOCK)) {
-      assertEquals(Lane.PACKED, begin(store, OptionalLong.of((8 << 20) - 1)).id().lane());
-      assertEquals(Lane.LARGE, begin(store, OptionalLong.of(8 << 20)).id().lane());
-      assertEquals(Lane.LARGE, begin(store, OptionalLong.empty()).id().lane());
-    }
-  }
-
   @ParameterizedTest
   @ValueSource(ints = {20_000, 3 * CHUNK, 40 * CHUNK})
   void deleteRemovesOnlyItsBlob(int length) {
@@ -261,7 +252,7 @@ final class ChunkStoreTest {
   }
 
   private static OpenBlob begin(ChunkStore store, OptionalLong length) {
-    return store.begin(store.newBlobId(length, false), length, false);
+    return store.begin(FirstReleaseIds.forLength(length), length, false);
   }
 
   private static BlobId write(ChunkStore store, byte[] bytes) {

@@ -37,7 +37,7 @@ final class DamagedRowsTest {
   }
 
   private static BlobId put(ChunkStore store) {
-    var id = store.newBlobId(OptionalLong.of(1), false);
+    var id = store.newBlobId(OptionalLong.of(1));
     return store.use(
         db -> {
           db.rocks.put(

@@ -28,7 +28,8 @@ final class DeletionEvidenceTest {
   @CsvSource({"20000, true", "900000, true", "9000000, false"})
   void writerThatWroteNothingTakesNothingBack(long announced, boolean files) {
     try (var store = open()) {
-      var blob = write(store, store.newBlobId(OptionalLong.of(announced), files));
+      var length = OptionalLong.of(announced);
+      var blob = write(store, files ? store.newBlobId(length) : FirstReleaseIds.forLength(length));
       store.begin(blob, OptionalLong.of(LENGTH), true).abandon();
       assertEquals(1, store.held(blob), "after a repair whose source failed");
       new IncomingBlob(store, store.begin(blob, OptionalLong.of(LENGTH), false)).abandon();
@@ -89,7 +90,7 @@ final class DeletionEvidenceTest {
   }
 
   private static BlobId write(ChunkStore store) {
-    return write(store, store.newBlobId(OptionalLong.of(LENGTH), true));
+    return write(store, store.newBlobId(OptionalLong.of(LENGTH)));
   }
 
   private static BlobId write(ChunkStore store, BlobId id) {

@@ -47,7 +47,7 @@ final class DiskTest {
   }
 
   private static String stored(Disk disk, int length) {
-    var blob = disk.newBlobId(OptionalLong.of(length), true);
+    var blob = disk.newBlobId(OptionalLong.of(length));
     var writer = disk.begin(blob, OptionalLong.of(length));
     writer.append(new byte[length], length).toCompletableFuture().join();
     writer.finish().toCompletableFuture().join();
@@ -114,7 +114,7 @@ final class DiskTest {
   @Test
   void writerIsAbandonedAfterItsDiskHasClosed() throws Exception {
     var disk = Disk.open(folder, Clock.systemUTC(), system, new Workers());
-    var writer = disk.begin(disk.newBlobId(OptionalLong.empty(), true), OptionalLong.empty());
+    var writer = disk.begin(disk.newBlobId(OptionalLong.empty()), OptionalLong.empty());
     writer.append(new byte[LENGTH], LENGTH).toCompletableFuture().get();
     disk.close();
     assertEquals(Kind.CLOSED, failure(writer.finish()));
@@ -145,7 +145,7 @@ final class DiskTest {
       var finished = new ArrayList<CompletableFuture<Void>>();
       for (int number = 0; number < 200; number++) {
         var bytes = new byte[20_000 + number];
-        var blob = disk.newBlobId(OptionalLong.of(bytes.length), true);
+        var blob = disk.newBlobId(OptionalLong.of(bytes.length));
         var writer = disk.begin(blob, OptionalLong.of(bytes.length));
         writer.append(bytes, bytes.length);
         blobs.add(blob);
@@ -177,7 +177,7 @@ final class DiskTest {
   void fetchedBlobSurvivesLateWriter(int storedBytes) {
     var length = Math.min(storedBytes, ChunkLayout.CHUNK_BYTES);
     try (var disk = Disk.open(folder, Clock.systemUTC(), system, new Workers())) {
-      var blob = disk.newBlobId(OptionalLong.of(storedBytes), true);
+      var blob = disk.newBlobId(OptionalLong.of(storedBytes));
       var fetched = disk.replace(blob, OptionalLong.of(length));
       var early = disk.receive(blob, OptionalLong.of(length));
       assertThrows(CompletionException.class, () -> write(early, length));
@@ -200,7 +200,7 @@ final class DiskTest {
   @Test
   void blobBeingReceivedIsNotFetched() {
     try (var disk = Disk.open(folder, Clock.systemUTC(), system, new Workers())) {
-      var blob = disk.newBlobId(OptionalLong.of(70_000), true);
+      var blob = disk.newBlobId(OptionalLong.of(70_000));
       var received = disk.receive(blob, OptionalLong.of(70_000));
       received.append(new byte[70_000], 70_000).toCompletableFuture().join();
       var fetched = disk.replace(blob, OptionalLong.of(70_000));

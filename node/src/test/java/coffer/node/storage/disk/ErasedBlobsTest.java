@@ -94,7 +94,7 @@ final class ErasedBlobsTest {
   private static BlobId write(ChunkStore store, int seed) {
     var bytes = bytes(seed);
     var length = OptionalLong.of(bytes.length);
-    var blob = store.begin(store.newBlobId(length, true), length, false);
+    var blob = store.begin(store.newBlobId(length), length, false);
     blob.append(bytes, bytes.length);
     blob.finish();
     return blob.id();

@@ -30,9 +30,9 @@ final class FileBlobTest {
 
   @Test
   void lengthSelectsFile() {
-    assertEquals(Lane.PACKED, BlobId.laneFor(OptionalLong.of((512 << 10) - 1), true));
-    assertEquals(Lane.FILE, BlobId.laneFor(OptionalLong.of(512 << 10), true));
-    assertEquals(Lane.FILE, BlobId.laneFor(OptionalLong.empty(), true));
+    assertEquals(Lane.PACKED, BlobId.laneFor(OptionalLong.of((512 << 10) - 1)));
+    assertEquals(Lane.FILE, BlobId.laneFor(OptionalLong.of(512 << 10)));
+    assertEquals(Lane.FILE, BlobId.laneFor(OptionalLong.empty()));
   }
 
   @Test
@@ -63,7 +63,7 @@ final class FileBlobTest {
   void unfinishedBlobLeavesNothing() throws IOException {
     try (var store = open()) {
       var length = OptionalLong.of(3 * CHUNK);
-      var blob = store.begin(store.newBlobId(length, true), length, false);
+      var blob = store.begin(store.newBlobId(length), length, false);
       blob.append(random(CHUNK), CHUNK);
       assertEquals(Map.of(), StoreFolders.blobs(store));
       assertEquals(0, store.held(blob.id()));
@@ -92,7 +92,7 @@ final class FileBlobTest {
     var store = open();
     var blob = write(store, CHUNK, true);
     var unfinished =
-        store.begin(store.newBlobId(OptionalLong.empty(), true), OptionalLong.empty(), false);
+        store.begin(store.newBlobId(OptionalLong.empty()), OptionalLong.empty(), false);
     unfinished.append(new byte[9], 9);
     store.close();
     assertEquals(Kind.CLOSED, failure(() -> store.read(blob, 0)));
@@ -115,7 +115,7 @@ final class FileBlobTest {
     var bytes = random(length);
     var storedBytes = OptionalLong.of(length);
     // Short blobs of unknown length have files too.
-    var id = store.newBlobId(files ? OptionalLong.empty() : storedBytes, files);
+    var id = files ? store.newBlobId(OptionalLong.empty()) : FirstReleaseIds.forLength(storedBytes);
     var blob = store.begin(id, storedBytes, false);
     for (int from = 0; from < length; from += CHUNK) {
       blob.append(Arrays.copyOfRange(bytes, from, from + CHUNK), Math.min(CHUNK, length - from));

@@ -319,7 +319,7 @@ final class PackedBlobsTest {
 
   private static OpenBlob begin(ChunkStore store, int chunks) {
     var length = OptionalLong.of((long) chunks * CHUNK);
-    return store.begin(store.newBlobId(length, false), length, false);
+    return store.begin(FirstReleaseIds.forLength(length), length, false);
   }
 
   /** By blob: the seed of its first chunk, see {@link #bytes}. */

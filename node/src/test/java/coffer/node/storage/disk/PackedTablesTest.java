@@ -29,7 +29,7 @@ final class PackedTablesTest {
   private final PackedTables.Chunk chunk =
       new PackedTables.Chunk(
           BlobId.create(
-              BlobId.laneFor(OptionalLong.of(BYTES), true), Clock.systemUTC(), new SecureRandom()),
+              BlobId.laneFor(OptionalLong.of(BYTES)), Clock.systemUTC(), new SecureRandom()),
           0);
 
   @TempDir Path folder;

@@ -28,7 +28,7 @@ final class StoreFormatTest {
   void storeWithoutVersionIsRejected() throws Exception {
     try (var store = open()) {
       var large =
-          store.begin(store.newBlobId(OptionalLong.empty(), false), OptionalLong.empty(), false);
+          store.begin(FirstReleaseIds.forLength(OptionalLong.empty()), OptionalLong.empty(), false);
       large.append(new byte[5], 5);
       large.finish();
     }

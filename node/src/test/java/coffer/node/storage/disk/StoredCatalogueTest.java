@@ -85,7 +85,7 @@ final class StoredCatalogueTest {
   void unfinishedBlobIsIncomplete() {
     try (var store = open()) {
       var length = OptionalLong.of(CHUNK + 1);
-      var open = store.begin(store.newBlobId(length, false), length, false);
+      var open = store.begin(FirstReleaseIds.forLength(length), length, false);
       open.append(new byte[CHUNK], CHUNK);
       blobs.expected.put(open.id().hex(), new HeldBlob(open.id().hex(), 0, 0));
       blobs.assertIn(store);

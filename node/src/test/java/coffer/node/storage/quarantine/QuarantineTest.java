@@ -362,7 +362,7 @@ final class QuarantineTest {
   private Set<String> write(int count) {
     var written = new HashSet<String>();
     while (written.size() < count) {
-      written.add(disk.newBlobId(OptionalLong.of(1), true));
+      written.add(disk.newBlobId(OptionalLong.of(1)));
     }
     written.forEach(blob -> disk.blobs.put(blob, List.of(new byte[1])));
     return written;

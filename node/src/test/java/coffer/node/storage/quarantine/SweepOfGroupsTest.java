@@ -51,7 +51,7 @@ final class SweepOfGroupsTest {
     KNOWN_TO_BE_SILENT,
     TIMEOUT,
     BUSY,
-    EARLIER_RELEASE,
+    STARTING,
     NO_REPLICA,
     BEHIND_OR_WITHOUT_LEADER,
     REFILLING,
@@ -88,7 +88,7 @@ final class SweepOfGroupsTest {
                 cluster.network.answered = (called, _) -> called.timeOut();
               };
           case BUSY -> () -> node.busy = _ -> on;
-          case EARLIER_RELEASE -> () -> node.earlierRelease = on;
+          case STARTING -> () -> node.starting = on;
           case NO_REPLICA -> () -> replica.gone = on;
           case BEHIND_OR_WITHOUT_LEADER -> () -> replica.stuck = on;
           case REFILLING -> () -> replica.refilling(on);
@@ -102,7 +102,7 @@ final class SweepOfGroupsTest {
   }
 
   private String store() {
-    var blob = self.disk.newBlobId(OptionalLong.of(1), true);
+    var blob = self.disk.newBlobId(OptionalLong.of(1));
     self.disk.blobs.put(blob, List.of(new byte[1]));
     return blob;
   }

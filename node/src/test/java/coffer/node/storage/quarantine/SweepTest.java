@@ -302,7 +302,7 @@ final class SweepTest {
   }
 
   private String write() {
-    var blob = disk.newBlobId(OptionalLong.of(1), true);
+    var blob = disk.newBlobId(OptionalLong.of(1));
     disk.blobs.put(blob, List.of(new byte[1]));
     return blob;
   }

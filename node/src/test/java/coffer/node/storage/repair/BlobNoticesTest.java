@@ -38,7 +38,7 @@ final class BlobNoticesTest {
   }
 
   private String apply() {
-    var blob = storing.disk.newBlobId(OptionalLong.of(1), true);
+    var blob = storing.disk.newBlobId(OptionalLong.of(1));
     notices.applied(GROUP, blob);
     return blob;
   }

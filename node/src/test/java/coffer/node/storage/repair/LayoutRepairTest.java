@@ -270,14 +270,13 @@ final class LayoutRepairTest {
     assertEquals(Set.of(new Slot(blob.copy(0), second.member.nodeId())), cluster.held(blob.id));
   }
 
-  /** A node that is starting answers in the same way. */
   @Test
   void nodeWithoutAHandlerConfirmsNothing() {
     cluster.layout = Optional.empty();
     var blob = cluster.repair.store(LENGTH, true);
     var surplus =
         nodes.stream().filter(node -> node.disk.blobs.isEmpty()).findFirst().orElseThrow();
-    nodes.forEach(node -> node.earlierRelease = node != surplus);
+    nodes.forEach(node -> node.starting = node != surplus);
     blob.put(surplus.disk, blob.copy(0));
     cluster.repair.settle();
 
@@ -290,7 +289,7 @@ final class LayoutRepairTest {
     var blob = cluster.repair.store(LENGTH, true);
     var surplus =
         nodes.stream().filter(node -> node.disk.blobs.isEmpty()).findFirst().orElseThrow();
-    nodes.forEach(node -> node.earlierRelease = node != surplus);
+    nodes.forEach(node -> node.starting = node != surplus);
     cluster.network.refusal = "too many calls";
     blob.put(surplus.disk, blob.copy(0));
     cluster.repair.settle();

@@ -144,7 +144,7 @@ public final class ManualRepair {
 
   /** Puts a new blob on its targets, without a row. */
   String write() {
-    var blob = cluster.node(0).disk.newBlobId(OptionalLong.of(LENGTH), true);
+    var blob = cluster.node(0).disk.newBlobId(OptionalLong.of(LENGTH));
     for (var target : Placement.targets(REGION, blob, cluster.members())) {
       cluster.node(target.nodeId()).disk.blobs.put(blob, List.of(new byte[LENGTH]));
     }

@@ -14,7 +14,7 @@ final class AbandonCheckTest {
   private final MemoryCluster.Node gateway = cluster.node(0);
   private final PieceWriters writers =
       new PieceWriters(gateway.disk, gateway.calls, gateway.member, false);
-  private final String blobId = gateway.disk.newBlobId(OptionalLong.of(1), true);
+  private final String blobId = gateway.disk.newBlobId(OptionalLong.of(1));
 
   private List<PieceWriter> threeFlushedCopies() {
     var copies =

@@ -60,7 +60,7 @@ final class GarbageQueuesTest implements FakePeerCalls, ClusterView {
     final AtomicInteger questions = new AtomicInteger();
     final ChunkHandler handler = ChunkHandler.over(disk, (_, _) -> {});
     volatile CompletableFuture<Void> awake = CompletableFuture.completedFuture(null);
-    volatile boolean oldRelease;
+    volatile boolean refusesTheQuestion;
 
     Node(int number) {
       member = new Member("n" + number, "z", "127.0.0.1", number + 1, "", Member.State.ACTIVE, "");
@@ -77,7 +77,7 @@ final class GarbageQueuesTest implements FakePeerCalls, ClusterView {
     node.idsHeard.addAndGet(body.length / BlobId.BYTES);
     if (path.endsWith(ChunkPaths.VACANT)) {
       node.questions.incrementAndGet();
-      if (node.oldRelease) {
+      if (node.refusesTheQuestion) {
         return CompletableFuture.failedStage(
             new PeerException(PeerException.Kind.REFUSED, ChunkPaths.MALFORMED, "unknown"));
       }
@@ -117,7 +117,7 @@ final class GarbageQueuesTest implements FakePeerCalls, ClusterView {
   }
 
   private Stream<String> newIds() {
-    return Stream.generate(() -> nodes.getFirst().disk.newBlobId(OptionalLong.of(1), true));
+    return Stream.generate(() -> nodes.getFirst().disk.newBlobId(OptionalLong.of(1)));
   }
 
   private List<String> stored(int count) {
@@ -187,8 +187,8 @@ final class GarbageQueuesTest implements FakePeerCalls, ClusterView {
   }
 
   @Test
-  void nodeOfAnOlderReleaseHearsOfEverything() {
-    node("n10").oldRelease = true;
+  void nodeThatDoesNotTellItsPartitionsHearsOfEverything() {
+    node("n10").refusesTheQuestion = true;
     collect(List.of(blobOfFirstNodes())).join();
     assertEquals(1, node("n10").idsHeard.get());
     assertEquals(0, node("n11").idsHeard.get());

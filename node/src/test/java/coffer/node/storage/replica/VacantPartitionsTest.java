@@ -46,7 +46,7 @@ final class VacantPartitionsTest {
 
   @Test
   void callNamesAllPartitionsWithoutAPiece() {
-    var blobId = disk.newBlobId(OptionalLong.of(1), true);
+    var blobId = disk.newBlobId(OptionalLong.of(1));
     disk.blobs.put(blobId, List.of(new byte[1]));
     var call = new Call(new NodeName("c", "z", "n"), ChunkPaths.VACANT, new byte[0]);
     var vacant = new BitSet();

@@ -76,10 +76,7 @@ public final class ReplicationKind implements ConfigurationKind {
 
   private CompletionStage<Void> prepare(
       Bucket bucket, List<ReplicationRule> before, List<ReplicationRule> rules) {
-    CompletionStage<Void> checked =
-        rules.stream().anyMatch(rule -> rule.local().isPresent())
-            ? replications.roleSupport().get()
-            : CompletableFuture.completedStage(null);
+    CompletionStage<Void> checked = CompletableFuture.completedStage(null);
     if (!isVersioned(bucket)) {
       // The index refuses the configuration, which must then have claimed nothing.
       return checked;

@@ -169,7 +169,7 @@ public final class CopyObject implements S3Operation {
   private VersionPromise offer(EarlyHeaders early, Bucket bucket, Map<String, String> known) {
     var version = new VersionPromise();
     if (VersionIds.areAssigned(bucket)) {
-      early.offerOnDemand(() -> objects.newVersionId().thenCompose(id -> version.make(id, known)));
+      early.offerOnDemand(() -> version.make(objects.newVersionId(), known));
     } else {
       early.offer(known);
     }

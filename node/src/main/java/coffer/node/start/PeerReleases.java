@@ -1,0 +1,67 @@
+package coffer.node.start;
+
+import coffer.node.cluster.status.ClusterStatusSource;
+import coffer.node.cluster.status.LevelStatus;
+import coffer.node.cluster.status.StatusPage;
+import coffer.node.config.StartException;
+import coffer.node.peer.Member;
+import coffer.node.peer.PeerCalls;
+import coffer.node.peer.level.FeatureLevel;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The check that a node does not begin to run this release in a cluster of one that is too old. It
+ * asks the nodes that are running. Those that start later are refused by the {@link
+ * coffer.node.peer.PeerGate}.
+ */
+final class PeerReleases {
+  /** Enough for the first handshake of a JVM that starts on a busy machine. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  /** The part of a node's status that tells its release. The first releases lack it. */
+  private record Release(@Nullable LevelStatus level) {}
+
+  private PeerReleases() {}
+
+  /**
+   * Blocks.
+   *
+   * @throws StartException naming a node that this one cannot work with
+   */
+  static void requireSupported(List<Member> others, PeerCalls calls) {
+    var asked = others.stream().map(other -> objection(other, calls)).toList();
+    var objection = asked.stream().flatMap(answer -> answer.join().stream()).findFirst();
+    if (objection.isPresent()) {
+      throw new StartException(
+          objection.get()
+              + ". Finish an upgrade of the cluster to 0.5.0 first, or stop all its nodes before"
+              + " you start any with this release");
+    }
+  }
+
+  private static CompletableFuture<Optional<String>> objection(Member other, PeerCalls calls) {
+    return calls
+        .call(other, ClusterStatusSource.PATH, new byte[0], TIMEOUT)
+        .thenApply(answer -> objection(other, StatusPage.parse(answer, Release.class).level()))
+        .exceptionally(_ -> Optional.empty())
+        .toCompletableFuture();
+  }
+
+  private static Optional<String> objection(Member other, @Nullable LevelStatus level) {
+    int oldest = FeatureLevel.OLDEST.number();
+    var node = "node " + StatusPage.place(other);
+    if (level == null || level.release() < oldest) {
+      return Optional.of(node + " runs a release before 0.5.0, which this one cannot work with");
+    }
+    // Such a node would still admit an older one that returns.
+    return level.release() == oldest && level.cluster() < oldest
+        ? Optional.of(
+            "%s runs 0.5.0, but the cluster is still at feature level %d"
+                .formatted(node, level.cluster()))
+        : Optional.empty();
+  }
+}
