@@ -249,7 +249,7 @@ TASKS = {
     "node/backup/HeldGarbage:* node/backup/format/* node/backup/service/*": {DATA: UPKEEP, METADATA: UPKEEP, WRITES: UPKEEP},
     """node/storage/* node/index/* node/cluster/* node/folder/* node/start/ClientServices:sweep node/object/lifecycle/Recoding:*
        node/object/lifecycle/Housekeeping:garbage node/object/lifecycle/Housekeeping:garbage-while-room-is-scarce
-       node/start/NodeChecksums:sealing-of-old-checksums
+       node/upgrade/SealingWorker:sealing-of-old-checksums
        node/start/AbandonedParts node/start/ClusterServices:* node/start/StandaloneHealing:starting-the-repair""":
         {DATA: UPKEEP, WRITES: UPKEEP, DELETES: UPKEEP},
     """audit/AuditShelf node/start/NodeAuditLogs:copies-of-audit-logs node/start/KeyServices:count-of-anonymous-calls
@@ -285,7 +285,7 @@ COUNTED = {
     "node/replication/Replicator": "node/replication/Lane node/replication/Replicator:replication",
     "node/start/KeyServices": "node/start/KeyServices:review-of-key-policies",
     "node/start/LegacyConfigurations": "node/start/ClientServices:review-of-configurations",
-    "node/start/NodeChecksums": "node/start/NodeChecksums:sealing-of-old-checksums",
+    "node/upgrade/SealingWorker": "node/upgrade/SealingWorker:sealing-of-old-checksums",
 }
 UNCOUNTED = {
     "A start does not resume it.": "http/observe/delivery/LogDelivery:log-delivery http/s3/operation/object/ReencryptObject",

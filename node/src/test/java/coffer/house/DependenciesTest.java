@@ -114,6 +114,18 @@ final class DependenciesTest {
         .check(CLASSES);
   }
 
+  @Test
+  void onlyAssemblyAndCommandsKnowConversions() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackages(
+            "coffer.node.upgrade..", "coffer.node.start..", "coffer.node.cli..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("coffer.node.upgrade..")
+        .check(CLASSES);
+  }
+
   /** A failure that is unwrapped in another way would escape a handler that looks for S3 errors. */
   @Test
   void frontEndTranslatesFailuresInOnePlace() {

@@ -14,23 +14,18 @@ import coffer.node.index.row.RowKeys;
 import coffer.node.peer.level.ClusterLevel;
 import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.level.Levels;
-import coffer.worker.Workers;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * The encryption of this node's index rows under the cluster's root key: one guard per group, and a
- * background thread that encrypts the rows of older releases, a few at a time.
+ * The encryption of this node's index rows and log entries under the cluster's root key, with one
+ * guard per group.
  */
-final class BoundRows implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(BoundRows.class);
+final class BoundRows {
 
   /** Limit of refusals kept until the first listener registers. */
   private static final int PENDING_MAX = 64;
@@ -40,7 +35,6 @@ final class BoundRows implements AutoCloseable {
   private final Optional<BindingKey> key;
   private final List<Consumer<RefusedRow>> listeners = new ArrayList<>();
   private final List<RefusedRow> pending = new ArrayList<>();
-  private Optional<RowMigration> migration = Optional.empty();
 
   /**
    * @param key empty where rows are not authenticated, as in tests of other things
@@ -164,40 +158,5 @@ final class BoundRows implements AutoCloseable {
   /** Whether rows of an older release may still lack a code. */
   boolean unfinished() {
     return key.filter(known -> !known.allBound()).isPresent();
-  }
-
-  /**
-   * Starts the background thread, which also wakes when another replica's rows arrive.
-   *
-   * @param room whether the disk has room for them
-   */
-  void start(Map<String, IndexRows> rows, BooleanSupplier room, Workers workers) {
-    if (key.isPresent()) {
-      var encrypting =
-          new RowMigration(
-              workers,
-              "encrypting index rows of an older release",
-              rows.values(),
-              IndexRows::encryptNext,
-              this::end,
-              room);
-      migration = Optional.of(encrypting);
-      rows.values().forEach(group -> group.onConversion(encrypting::repeat));
-      // Rows may have arrived before anybody listened.
-      encrypting.repeat();
-    }
-  }
-
-  private void end() {
-    if (unfinished()) {
-      key.orElseThrow().keepAllBound();
-      LOG.info("all index rows are authenticated; rows without a code are refused from now on");
-    }
-  }
-
-  /** Stops the thread; rows done so far stay done. Blocks. */
-  @Override
-  public void close() {
-    migration.ifPresent(RowMigration::close);
   }
 }

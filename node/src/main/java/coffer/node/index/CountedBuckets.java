@@ -19,7 +19,7 @@ import java.util.function.BooleanSupplier;
 final class CountedBuckets implements BucketUsages, AutoCloseable {
   private final Map<String, IndexRows> rows;
   private final BooleanSupplier hasAll;
-  private Optional<RowMigration> migration = Optional.empty();
+  private Optional<RowWorker> worker = Optional.empty();
 
   /**
    * @param hasAll whether this node has the rows of all general purpose buckets
@@ -70,14 +70,14 @@ final class CountedBuckets implements BucketUsages, AutoCloseable {
    */
   void start(BooleanSupplier room, Workers workers) {
     var deriving =
-        new RowMigration(
+        new RowWorker(
             workers,
             "counting objects and listing blobs",
             rows.values(),
             of -> of.countNext() || of.blobs().buildNext(),
             () -> {},
             room);
-    migration = Optional.of(deriving);
+    worker = Optional.of(deriving);
     for (var of : rows.values()) {
       of.blobs().onDiscard(deriving::repeat);
       of.onReload(deriving::repeat);
@@ -89,6 +89,6 @@ final class CountedBuckets implements BucketUsages, AutoCloseable {
   /** Stops the thread; it goes on at the next start. Blocks. */
   @Override
   public void close() {
-    migration.ifPresent(RowMigration::close);
+    worker.ifPresent(RowWorker::close);
   }
 }

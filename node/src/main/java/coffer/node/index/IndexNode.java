@@ -39,6 +39,7 @@ import coffer.node.runtime.rocksdb.DatabaseState;
 import coffer.store.bucket.BucketUsages;
 import coffer.store.job.JobRows;
 import coffer.worker.Workers;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -111,6 +112,9 @@ public final class IndexNode implements AutoCloseable {
   private volatile Predicate<String> canElect = _ -> true;
   private boolean closed;
 
+  @GuardedBy("this")
+  private Optional<RowWorker> encryption = Optional.empty();
+
   private IndexNode(
       ReplicatedLogs logs,
       RowCache cache,
@@ -162,8 +166,6 @@ public final class IndexNode implements AutoCloseable {
         BlobCollector.PAUSE,
         "garbage in the index",
         () -> rows.values().forEach(IndexRows::reviewGarbage));
-    // A store that only reads would convert its rows into a temporary folder.
-    bound.start(rows, () -> !readOnly && room.forChanges().getAsBoolean(), workers);
     usages =
         new CountedBuckets(
             rows, () -> !buckets.elsewhere(rows.keySet()).contains(GroupDirectory.OBJECTS));
@@ -290,6 +292,23 @@ public final class IndexNode implements AutoCloseable {
                       : RowCatchUp.afterNewEntry(group, rows, calls));
     }
     return obeyed;
+  }
+
+  /**
+   * Starts a worker that encrypts the rows which earlier releases wrote in the clear, also those
+   * that arrive later from another replica. It stops before the rows are closed. Call it once.
+   *
+   * @param name of the worker
+   * @param mayWrite the worker pauses while this is false
+   * @param done called whenever no group has such a row left
+   */
+  public synchronized void encryptPlainRows(String name, BooleanSupplier mayWrite, Runnable done) {
+    var worker =
+        new RowWorker(workers, name, rows.values(), IndexRows::encryptNext, done, mayWrite);
+    encryption = Optional.of(worker);
+    rows.values().forEach(group -> group.onConversion(worker::repeat));
+    // Rows may have arrived before the listener was registered.
+    worker.repeat();
   }
 
   /** How far each replica has converted the rows of earlier releases. Never blocks. */
@@ -587,7 +606,7 @@ public final class IndexNode implements AutoCloseable {
     closed = true;
     try {
       workers.interrupt();
-      bound.close();
+      encryption.ifPresent(RowWorker::close);
       usages.close();
       cluster.ifPresent(ClusterCalls::close);
       List.copyOf(groups.values()).forEach(IndexGroup::close);

@@ -29,7 +29,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
@@ -37,7 +36,6 @@ import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.stream.Materializer;
 
@@ -75,30 +73,38 @@ public final class Replicator implements AutoCloseable {
       ProgressRows progress,
       StrandedBuckets stranded,
       DestinationOwners owners,
-      Supplier<Set<String>> accounts,
       SourceAccess access,
       LocalReplicas replicas,
       Predicate<String> isOwnNode,
       BiConsumer<String, String> outages,
       CrashCounts crashes,
-      Materializer streams) {}
+      Materializer streams) {
+    /** Claims a bucket of a site for an account; false if another account has it. Blocks. */
+    public boolean claim(Site site, String bucket, String account) {
+      return Waits.of(owners.claim(site, bucket, account));
+    }
+  }
 
   private record Budget(long bytesPerSecond, SiteBudget shared) {}
 
   private final Parts parts;
   private final BooleanSupplier paused;
+  private final Runnable beforeLeading;
   private final Map<String, Lane> lanes = new ConcurrentHashMap<>();
   private final Map<String, Budget> budgets = new HashMap<>();
   private final Outboxes.Registration registration;
   private final Worker worker;
   private long searchedAt = System.nanoTime();
   private long cleanedAt = System.nanoTime();
-  private boolean hasClaimed;
+  private boolean isLeading;
 
   /**
    * @param paused whether nothing may be sent; never blocks
+   * @param beforeLeading runs each time this node has become the leader, before it sends anything;
+   *     may block, and is repeated if it fails
    */
-  public Replicator(Parts parts, BooleanSupplier paused, Workers workers) {
+  public Replicator(Parts parts, BooleanSupplier paused, Runnable beforeLeading, Workers workers) {
+    this.beforeLeading = beforeLeading;
     this.paused = paused;
     this.parts = parts;
     worker = workers.add("replication", this::run).retrying(INTERVAL).quietly();
@@ -132,12 +138,12 @@ public final class Replicator implements AutoCloseable {
     budgets.keySet().retainAll(lanes.keySet().stream().map(Outboxes::targetOf).toList());
     if (!leads) {
       lanes.values().forEach(Lane::stop);
-      hasClaimed = false;
+      isLeading = false;
       return;
     }
-    if (!hasClaimed) {
-      new EarlierClaims(parts).store();
-      hasClaimed = true;
+    if (!isLeading) {
+      beforeLeading.run();
+      isLeading = true;
     }
     var due = new HashSet<>(lanes.keySet());
     Waits.of(parts.outboxes().backlogs()).stream()
@@ -261,8 +267,7 @@ public final class Replicator implements AutoCloseable {
       return new CofferReceiver(new SameStore(parts, rule), source::isCurrent);
     }
     var to = rule.destination();
-    if (!Waits.of(
-        parts.owners().claim(link.get().site(), to.bucket(), source.bucket().account()))) {
+    if (!parts.claim(link.get().site(), to.bucket(), source.bucket().account())) {
       throw new IllegalStateException(DestinationOwners.refusal(to));
     }
     return Receiver.at(

@@ -64,6 +64,7 @@ import coffer.node.start.event.NodeTargets;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.quarantine.Quarantine;
 import coffer.node.storage.quarantine.Sweep;
+import coffer.node.upgrade.SealingWorker;
 import coffer.store.accesspoint.FileSystems;
 import coffer.store.event.Site;
 import coffer.store.event.Targets;
@@ -336,7 +337,7 @@ final class ClientServices {
                 new Reencryptor(index.index(), streams), buckets, collectGarbage)));
     var sealing = base.workers().group();
     stopWith.accept("sealing of old checksums", sealing);
-    health.watchChecksumSealing(NodeChecksums.start(index, streams, pacing, crashes, sealing));
+    health.watchChecksumSealing(SealingWorker.start(index, streams, pacing, crashes, sealing));
     var deletions = new PendingDeletions(index);
     housekeeping.every(LOCKED_KEYS_INTERVAL, "dependents of keys to be deleted", deletions::review);
     health.watchKeyDependents(deletions::dependents);

@@ -35,9 +35,11 @@ import coffer.node.storage.disk.Disk;
 import coffer.node.storage.drive.DriveStatus;
 import coffer.node.storage.drive.Drives;
 import coffer.node.storage.replica.MinRedundancy;
+import coffer.node.upgrade.FolderUpgrade;
 import coffer.worker.Worker;
 import coffer.worker.WorkerStatus;
 import coffer.worker.Workers;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -297,8 +299,12 @@ public final class Node implements AutoCloseable {
     parts.require(rootKey);
     UserPolicyReview.run(settings.accounts(), folder.path());
     secrets.requireUsable();
-    folder.closeToEarlierReleases(
-        () -> UpgradeTrial.run(settings, folder, rootKey, several, clock));
+    var clusterAddress =
+        several
+            ? Optional.of(PeerEndpoint.address(settings, folder.place()))
+            : Optional.<InetSocketAddress>empty();
+    new FolderUpgrade(folder, rootKey, settings.zone(), clusterAddress, clock)
+        .run(() -> SettingsTrial.run(settings, folder, clusterAddress, clock));
     secrets.moveOffDrive(rootKey);
     if (folder.path().equals(folder())) {
       home.changeOthers(other -> secrets.clear(other, rootKey));

@@ -25,6 +25,7 @@ import coffer.node.storage.drive.DriveException;
 import coffer.node.storage.drive.DriveGuard;
 import coffer.node.storage.drive.DriveSetup;
 import coffer.node.storage.drive.Drives;
+import coffer.node.upgrade.RowEncryption;
 import coffer.worker.Workers;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -78,6 +79,8 @@ record OpenedFolder(
    */
   IndexNode index(ActorSystem<?> system, Optional<IndexNode.Cluster> others) {
     rotation().moveIndex();
+    var binding = new FolderBinding(rootKey, folder.path());
+    var room = new IndexNode.Room(freeSpace(folder.path())::forChanges, restart);
     var index =
         IndexNode.start(
             system,
@@ -85,10 +88,10 @@ record OpenedFolder(
             folder.nodeId(),
             settings.zone(),
             settings.indexCache(),
-            Optional.of(new FolderBinding(rootKey, folder.path())),
+            Optional.of(binding),
             others,
             new IndexClocks(time.dates(), LabAccess.ofIndex(time)),
-            new IndexNode.Room(freeSpace(folder.path())::forChanges, restart),
+            room,
             workers);
     var refusal = index.level().levels().refusal(FeatureLevel.OWN.number());
     if (refusal.isPresent()) {
@@ -98,6 +101,7 @@ record OpenedFolder(
     if (isReadOnly()) {
       index.refuseWrites(ReadOnlyGate.MESSAGE);
     }
+    RowEncryption.start(index, binding, room.forChanges());
     return index;
   }
 

@@ -149,7 +149,7 @@ public final class NodePatches {
     HTTP + "$Bound#disableKeepAlive",
     "coffer.node.runtime.dispatch.CarrierWatch#check",
     "coffer.node.start.JitWarmup#run",
-    "coffer.node.start.JoinTrial#requireFree"
+    "coffer.node.start.SettingsTrial#requireFree"
   })
   static void skip() {}
 }

@@ -7,6 +7,7 @@ import coffer.node.index.IndexNode;
 import coffer.node.index.outbox.OutboxParts;
 import coffer.node.index.outbox.StoreOutboxes;
 import coffer.node.replication.Replicator;
+import coffer.node.upgrade.DestinationBackfill;
 import coffer.store.bucket.Buckets;
 import coffer.store.event.Backlog;
 import coffer.store.event.BoundedBacklog;
@@ -98,14 +99,15 @@ public final class NodeReplication {
             replications.progress(),
             replications.stranded(),
             replications.owners(),
-            accounts,
             gateway.sourceAccess(),
             gateway.localReplicas(),
             this::isOwnNode,
             replications.failures()::failed,
             crashes,
             streams);
-    stopWith.accept("replication", new Replicator(parts, periodic.paused(), workers));
+    var backfill = new DestinationBackfill(parts, accounts);
+    stopWith.accept(
+        "replication", new Replicator(parts, periodic.paused(), backfill::run, workers));
     var tasks = workers.group();
     periodic.every(tasks, "lag of replication", () -> measure(periodic.outboxes()));
     stopWith.accept("lag of replication", tasks);

@@ -9,10 +9,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
- * A worker that does once what rows of an older release need, in short steps that leave the rows to
- * requests. After a failure it begins again, since damaged rows may be replaced meanwhile.
+ * A worker that scans the rows of all groups in short steps, with pauses for requests. After a
+ * failure it begins again, since damaged rows may be replaced meanwhile.
  */
-final class RowMigration implements AutoCloseable {
+final class RowWorker implements AutoCloseable {
 
   /** Ratio of pause to work. */
   private static final int REST = Integer.getInteger("coffer.index.binding.rest", 3);
@@ -39,7 +39,7 @@ final class RowMigration implements AutoCloseable {
    * @param end called when none is left in any group
    * @param room whether the disk has room for what the steps write
    */
-  RowMigration(
+  RowWorker(
       Workers workers,
       String name,
       Collection<IndexRows> rows,
@@ -61,12 +61,12 @@ final class RowMigration implements AutoCloseable {
 
   private void run() throws InterruptedException {
     for (var group : rows) {
-      migrate(group);
+      scan(group);
     }
     end.run();
   }
 
-  private void migrate(IndexRows group) throws InterruptedException {
+  private void scan(IndexRows group) throws InterruptedException {
     long begun = System.nanoTime();
     long steps = 0;
     while (step.test(group)) {

@@ -1,4 +1,4 @@
-package coffer.node.start;
+package coffer.node.upgrade;
 
 import coffer.kms.key.KeyStates;
 import coffer.node.index.IndexBackup;
@@ -6,7 +6,6 @@ import coffer.node.index.IndexNode;
 import coffer.node.index.OpenChecksums;
 import coffer.node.object.ChecksumSealing;
 import coffer.node.object.StoredStreams;
-import coffer.node.object.sealing.ChecksumConversion;
 import coffer.node.peer.level.FeatureLevel;
 import coffer.node.runtime.pace.Pacing;
 import coffer.node.runtime.pace.Work;
@@ -14,32 +13,36 @@ import coffer.worker.CrashCounts;
 import coffer.worker.Workers;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.NullMarked;
 
-/** The start of a node's {@link ChecksumConversion}. */
-@NullMarked
-record NodeChecksums(IndexNode index) implements ChecksumConversion.Host {
-  /** Returns whether the conversion is under way. */
-  static BooleanSupplier start(
+/** Runs the {@link ChecksumConversion} on the replicas of a node. */
+public final class SealingWorker implements ChecksumConversion.Host {
+  private final IndexNode index;
+
+  private SealingWorker(IndexNode index) {
+    this.index = index;
+  }
+
+  /** Starts the worker, and returns a test of whether the conversion is under way. */
+  public static BooleanSupplier start(
       IndexNode index, StoredStreams streams, Pacing pacing, CrashCounts crashes, Workers workers) {
     var sealing =
         new ChecksumSealing(index.index(), streams, new KeyStates(index.keyRing())::isGone);
     var conversion =
-        new ChecksumConversion(new NodeChecksums(index), sealing, pacing.throttle(Work.JOB));
+        new ChecksumConversion(new SealingWorker(index), sealing, pacing.throttle(Work.JOB));
     index.events().onOpenChecksums(conversion::notice);
     workers
         .add(
             "sealing of old checksums",
             () ->
                 conversion.isPending()
-                    ? crashes.run(place(index), "the sealing", conversion::review)
+                    ? crashes.run(crashKey(index), "the sealing", conversion::review)
                     : conversion.review())
         .wake();
     return () -> index.level().reached(FeatureLevel.SECRECY) && conversion.isPending();
   }
 
-  /** Each position that a pass saves begins a new count of crashes. */
-  private static String place(IndexNode index) {
+  /** The name under which crashes are counted. It changes whenever a pass saves its position. */
+  private static String crashKey(IndexNode index) {
     return "sealing"
         + OpenChecksums.of(index).stream().map(rows -> rows.progress().revision()).toList();
   }
@@ -54,7 +57,7 @@ record NodeChecksums(IndexNode index) implements ChecksumConversion.Host {
     return index.level().reached(FeatureLevel.SECRECY);
   }
 
-  /** The keys of a restore may come after its objects. */
+  /** A restore may write objects before their KMS keys, which would then seem to be deleted. */
   @Override
   public boolean mayConvert(String group) {
     return index.index().leads(group)

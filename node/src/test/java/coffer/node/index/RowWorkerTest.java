@@ -13,16 +13,16 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The thread of a migration comes back for new work. */
-final class RowMigrationTest {
+/** The worker comes back for new work. */
+final class RowWorkerTest {
   @Test
-  void newWorkEndsThePauseAfterAFailureAndStartsAFinishedMigration(@TempDir Path folder)
+  void newWorkEndsThePauseAfterAFailureAndStartsAFinishedScan(@TempDir Path folder)
       throws InterruptedException {
     var steps = new AtomicInteger();
     var outcomes = new Semaphore(0);
     try (var rows = new IndexRows(folder);
-        var migration =
-            new RowMigration(
+        var worker =
+            new RowWorker(
                 new Workers(),
                 "test",
                 List.of(rows),
@@ -38,7 +38,7 @@ final class RowMigrationTest {
       for (int pass = 1; pass <= 3; pass++) {
         assertTrue(outcomes.tryAcquire(30, TimeUnit.SECONDS));
         assertEquals(pass, steps.get());
-        migration.repeat();
+        worker.repeat();
       }
     }
   }

@@ -1,5 +1,6 @@
-package coffer.node.replication;
+package coffer.node.upgrade;
 
+import coffer.node.replication.Replicator;
 import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
@@ -10,22 +11,25 @@ import coffer.store.event.Targets;
 import coffer.store.replication.ReplicationConfiguration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
 
 /**
- * The destinations of rules that release 0.3.0 has stored, which recorded no owners. Without this,
- * another account could claim that of a rule which is idle. Blocks.
+ * Records which account owns the destination of each replication rule, as release 0.3.0 did not.
+ * Otherwise another account could claim the destination of a rule that has sent nothing since.
+ *
+ * @param accounts the ids of the accounts that exist
  */
-record EarlierClaims(Replicator.Parts parts) {
-
-  /** Where two accounts have named the same destination, the older bucket's gets it. */
-  void store() {
+public record DestinationBackfill(Replicator.Parts parts, Supplier<Set<String>> accounts) {
+  /** If two accounts name the same destination, the owner of the older bucket gets it. Blocks. */
+  public void run() {
     if (parts.sites().list(Site.KIND).isEmpty()) {
       return;
     }
-    var accounts = parts.accounts().get();
+    var existing = accounts.get();
     var walk = BucketWalk.of(parts.buckets(), BucketKind.GENERAL_PURPOSE);
     walk.outlines()
-        .filter(bucket -> accounts.contains(bucket.account()))
+        .filter(bucket -> existing.contains(bucket.account()))
         .filter(bucket -> bucket.document(EventDocuments.REPLICATION).isPresent())
         .sorted(Comparator.comparing(Bucket::created))
         .forEach(outline -> walk.whole(outline).ifPresent(this::claim));
@@ -44,8 +48,7 @@ record EarlierClaims(Replicator.Parts parts) {
               .map(Targets.Versioned::target)
               .filter(found -> found.admits(bucket.account()));
       try {
-        site.ifPresent(
-            found -> Waits.of(parts.owners().claim(found, to.bucket(), bucket.account())));
+        site.ifPresent(found -> parts.claim(found, to.bucket(), bucket.account()));
       } catch (StoreException failed) {
         // An account that is beyond its limit must not hold up the rules of others.
         if (!failed.failure().isRefusal()) {

@@ -1,4 +1,4 @@
-package coffer.node.start;
+package coffer.node.upgrade;
 
 import coffer.node.cluster.status.ClusterStatusSource;
 import coffer.node.cluster.status.LevelStatus;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * asks the nodes that are running. Those that start later are refused by the {@link
  * coffer.node.peer.PeerGate}.
  */
-final class PeerReleases {
+public final class PeerReleases {
   /** Enough for the first handshake of a JVM that starts on a busy machine. */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -32,7 +32,7 @@ final class PeerReleases {
    *
    * @throws StartException naming a node that this one cannot work with
    */
-  static void requireSupported(List<Member> others, PeerCalls calls) {
+  public static void requireSupported(List<Member> others, PeerCalls calls) {
     var asked = others.stream().map(other -> objection(other, calls)).toList();
     var objection = asked.stream().flatMap(answer -> answer.join().stream()).findFirst();
     if (objection.isPresent()) {

@@ -1,4 +1,4 @@
-package coffer.node.object.sealing;
+package coffer.node.upgrade;
 
 import coffer.node.index.OpenChecksums;
 import coffer.node.index.record.SealingProgress;
@@ -10,17 +10,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
-import org.jspecify.annotations.NullMarked;
 
 /**
- * Seals the checksums that earlier releases stored under KMS keys, and has their old forms erased.
- * The leader of each group does the work and stores its progress in the group, where a restore of
- * such checksums resets it.
+ * Seals (encrypts under the object's data key) the checksums that releases before 0.6.0 stored in
+ * the clear for objects under KMS keys, and has the replaced rows erased. The leader of each group
+ * does the work and stores its progress in a row of the group. A restore of unsealed checksums
+ * resets that row.
  *
- * <p>A small group without any needs no row: each replica sees that for itself. So a new store
- * writes nothing while it is idle.
+ * <p>A small group without unsealed checksums needs no progress row, since each replica can scan
+ * it. So a new store writes nothing while it is idle.
  */
-@NullMarked
 public final class ChecksumConversion {
   private static final Duration INTERVAL = Duration.ofSeconds(5);
   private static final Duration BUSY_INTERVAL = Duration.ofSeconds(1);
@@ -34,12 +33,12 @@ public final class ChecksumConversion {
   private final ChecksumSealing sealing;
   private final Throttle throttle;
 
-  /** By group, what the search of a group without a row has shown. */
-  private final Map<String, Glance> glances = new HashMap<>();
+  /** The last scan of each group without a progress row. Only the thread of the reviews uses it. */
+  private final Map<String, Scan> scans = new HashMap<>();
 
   private final AtomicLong notices = new AtomicLong();
 
-  /** The number of notices before the last look at the rows, if that has found nothing to do. */
+  /** The number of notices before the last check of the rows, if that found nothing to do. */
   private volatile long settledAfter = UNSETTLED;
 
   /** What the conversion needs of its node. Methods may block. */
@@ -61,8 +60,8 @@ public final class ChecksumConversion {
     boolean isErased(long request);
   }
 
-  /** A follower may have looked at outdated rows, so it looks again when it leads. */
-  private record Glance(boolean asLeader, boolean sealed) {}
+  /** A follower may have scanned stale rows, so it scans again when it becomes the leader. */
+  private record Scan(boolean asLeader, boolean sealed) {}
 
   public ChecksumConversion(Host host, ChecksumSealing sealing, Throttle throttle) {
     this.host = host;
@@ -70,12 +69,16 @@ public final class ChecksumConversion {
     this.throttle = throttle;
   }
 
-  /** Whether a replica of this node may still have open checksums in its files. Never blocks. */
+  /**
+   * Whether a replica of this node may still have unsealed checksums in its files. Never blocks.
+   */
   public boolean isPending() {
     return settledAfter != notices.get();
   }
 
-  /** Takes notice of rows that may have open checksums, before the next review. Never blocks. */
+  /**
+   * Takes notice of rows that may have unsealed checksums, before the next review. Never blocks.
+   */
   public void notice() {
     notices.incrementAndGet();
   }
@@ -85,20 +88,20 @@ public final class ChecksumConversion {
     var replicas = host.replicas();
     if (!host.levelReached()) {
       // Without this, a new cluster would show a conversion at the moment its level rises.
-      look(replicas, rows -> rows.bucketAfter("").isEmpty());
+      updatePending(replicas, rows -> rows.bucketAfter("").isEmpty());
       return BUSY_INTERVAL;
     }
-    look(replicas, this::isSettled);
+    updatePending(replicas, this::isSettled);
     for (var rows : replicas) {
       if (host.mayConvert(rows.group())) {
         advance(rows);
       }
     }
-    look(replicas, this::isSettled);
+    updatePending(replicas, this::isSettled);
     return isPending() ? BUSY_INTERVAL : INTERVAL;
   }
 
-  private void look(List<OpenChecksums> replicas, Predicate<OpenChecksums> settled) {
+  private void updatePending(List<OpenChecksums> replicas, Predicate<OpenChecksums> settled) {
     long before = notices.get();
     settledAfter = replicas.stream().allMatch(settled) ? before : UNSETTLED;
   }
@@ -109,12 +112,12 @@ public final class ChecksumConversion {
       return progress.stage() == SealingProgress.Stage.DONE;
     }
     boolean leads = host.mayConvert(rows.group());
-    var glance = glances.get(rows.group());
-    if (glance == null || (leads && !glance.asLeader())) {
-      glance = new Glance(leads, rows.isSmallAndSealed());
-      glances.put(rows.group(), glance);
+    var scan = scans.get(rows.group());
+    if (scan == null || (leads && !scan.asLeader())) {
+      scan = new Scan(leads, rows.isSmallAndSealed());
+      scans.put(rows.group(), scan);
     }
-    return glance.sealed();
+    return scan.sealed();
   }
 
   private void advance(OpenChecksums rows) throws InterruptedException {
@@ -124,7 +127,7 @@ public final class ChecksumConversion {
         save(rows, progress.done());
       }
     } else if (progress.stage() == SealingProgress.Stage.SEALING) {
-      // With an outdated key ring, a key would seem to be gone.
+      // With an outdated key ring, a new KMS key would seem to be deleted.
       host.catchUp();
       new SealingPass(rows, rows.progress(), sealing, throttle, () -> host.mayConvert(rows.group()))
           .run()

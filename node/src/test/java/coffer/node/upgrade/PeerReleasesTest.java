@@ -1,4 +1,4 @@
-package coffer.node.start;
+package coffer.node.upgrade;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertThrows;

@@ -1,4 +1,4 @@
-package coffer.node.object.sealing;
+package coffer.node.upgrade;
 
 import coffer.kms.stage.Reason;
 import coffer.kms.stage.StageFailure;
@@ -13,13 +13,11 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Gatherers;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * One pass of a group's leader over its buckets, from the stored position on. A bucket is finished
- * when a snapshot of it has no open checksum. Blocks; used once.
+ * when a snapshot of it has no unsealed checksum. Blocks; used once.
  */
-@NullMarked
 final class SealingPass {
   private static final int CONCURRENCY = 16;
   private static final int WALKS_MAX = 3;
@@ -29,7 +27,7 @@ final class SealingPass {
   private final OpenChecksums rows;
   private final ChecksumSealing sealing;
   private final Throttle throttle;
-  private final BooleanSupplier mayGoOn;
+  private final BooleanSupplier mayContinue;
   private SealingProgress progress;
   private long savedNanos = System.nanoTime();
 
@@ -38,25 +36,25 @@ final class SealingPass {
 
   private String lastFailure = "clients keep changing them";
 
-  /** This node has lost the lead, or a restore has begun. */
-  private static final class Overtaken extends RuntimeException {}
+  /** This node is no longer the leader, or a restore has begun. */
+  private static final class Preempted extends RuntimeException {}
 
   SealingPass(
       OpenChecksums rows,
       SealingProgress progress,
       ChecksumSealing sealing,
       Throttle throttle,
-      BooleanSupplier mayGoOn) {
+      BooleanSupplier mayContinue) {
     this.rows = rows;
     this.progress = progress;
     this.sealing = sealing;
     this.throttle = throttle;
-    this.mayGoOn = mayGoOn;
+    this.mayContinue = mayContinue;
   }
 
   /**
-   * Returns the stored progress if no row has an open checksum any more. Fails if one could not be
-   * sealed.
+   * Returns the stored progress if no row has an unsealed checksum any more. Fails if one could not
+   * be sealed.
    */
   Optional<SealingProgress> run() throws InterruptedException {
     try {
@@ -74,7 +72,8 @@ final class SealingPass {
             Failure.UNAVAILABLE, "some checksums are not sealed: " + lastFailure);
       }
       if (rows.areInAnswers()) {
-        // These rows expire within minutes, and the erasure must come after that.
+        // The stored replies to recent calls have unsealed checksums. They expire within minutes,
+        // and the erasure must come after that.
         requireErasure();
         if (!finished.equals(progress.bucket())) {
           save(progress.at(finished, FIRST_ROW));
@@ -82,7 +81,7 @@ final class SealingPass {
         return Optional.empty();
       }
       return Optional.of(progress);
-    } catch (Overtaken overtaken) {
+    } catch (Preempted preempted) {
       return Optional.empty();
     }
   }
@@ -96,8 +95,8 @@ final class SealingPass {
           return true;
         }
       }
-    } catch (Overtaken overtaken) {
-      throw overtaken;
+    } catch (Preempted preempted) {
+      throw preempted;
     } catch (RuntimeException failure) {
       lastFailure = Reason.of(failure);
     }
@@ -107,8 +106,8 @@ final class SealingPass {
   private void walk(Bucket bucket, String before, byte[] from) throws InterruptedException {
     var next = Optional.of(from);
     while (next.isPresent()) {
-      if (!mayGoOn.getAsBoolean()) {
-        throw new Overtaken();
+      if (!mayContinue.getAsBoolean()) {
+        throw new Preempted();
       }
       if (complete && System.nanoTime() - savedNanos > SAVE_INTERVAL.toNanos()) {
         save(progress.at(before, next.get()));
@@ -125,7 +124,7 @@ final class SealingPass {
     }
   }
 
-  /** A conflict is none: a client has changed the object, and the next walk sees what is there. */
+  /** A conflict is not a failure: a client has changed the object, and the next walk rereads it. */
   private Optional<Throwable> failureOf(OpenChecksums.Finding finding) {
     try {
       sealing.seal(finding).toCompletableFuture().join();
@@ -148,7 +147,7 @@ final class SealingPass {
 
   private void save(SealingProgress next) {
     if (!sealing.index().noteSealing(rows.group(), next).toCompletableFuture().join()) {
-      throw new Overtaken();
+      throw new Preempted();
     }
     progress = next;
     savedNanos = System.nanoTime();
