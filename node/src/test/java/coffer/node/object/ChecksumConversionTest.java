@@ -25,6 +25,7 @@ import coffer.store.StoreException;
 import coffer.store.checksum.ChecksumAlgorithm;
 import coffer.store.object.Objects;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.ActorSystem;
@@ -67,13 +68,13 @@ final class ChecksumConversionTest implements ChecksumConversion.Host {
     var listing = new Objects.ListQuery(BUCKET, "", "", "", 1000, false);
     var before = get(store.objects.list(listing)).objects();
     assertTrue(isPendingAfterReview());
-    assertEquals(600, store.digestsInRows().size());
+    assertEquals(600, longDigestsInRows().size());
     store.seals = true;
     leads = false;
     assertTrue(isPendingAfterReview());
     leads = true;
     assertTrue(isPendingAfterReview());
-    assertEquals(List.of(), store.digestsInRows());
+    assertEquals(List.of(), longDigestsInRows());
     assertTrue(isPendingAfterReview());
     assertEquals(1, requested);
     erased = 1;
@@ -126,6 +127,13 @@ final class ChecksumConversionTest implements ChecksumConversion.Host {
     assertFalse(SealingCodec.leavesWork(changes));
     changes.put(SealingCodec.key(), SealingCodec.encode(SealingProgress.START.done()));
     assertFalse(SealingCodec.leavesWork(changes));
+  }
+
+  /** The rows of hundreds of objects contain some of their 32-bit CRCs by chance. */
+  private List<String> longDigestsInRows() {
+    return store.digestsInRows().stream()
+        .filter(digest -> Base64.getDecoder().decode(digest).length > Integer.BYTES)
+        .toList();
   }
 
   private boolean isPendingAfterReview() throws InterruptedException {
