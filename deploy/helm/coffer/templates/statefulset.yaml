@@ -1,8 +1,6 @@
 {{- $name := include "coffer.name" . }}
 {{- $founder := printf "%s-%s-0" $name (first .Values.zones).name }}
 {{- $scheme := include "coffer.scheme" . | upper }}
-{{- /* A probe without TLS waits for no handshakes. Releases before 0.5.0 do not answer it. */}}
-{{- $probeScheme := regexMatch "^v?0[.][1-4]([^0-9]|$)" (toString .Values.image.tag) | ternary $scheme "HTTP" }}
 {{- if and .Values.clusterId (not (regexMatch "^[0-9a-f]{32}$" (toString .Values.clusterId))) }}
 {{- fail "clusterId needs the 32 hex digits that coffer status shows, in quotes" }}
 {{- end }}
@@ -177,20 +175,21 @@ spec:
             - { name: calls, containerPort: 7350 }
             - { name: raft, containerPort: 7351 }
             - { name: actors, containerPort: 7352 }
+          # Probes use plain HTTP also with TLS, so that they wait for no handshake.
           # A week: before it listens, a node may wait for its join token, or read its whole index to rotate the root key.
           # A restart would only begin that again.
           startupProbe:
-            httpGet: { path: /-/live, port: s3, scheme: {{ $probeScheme }} }
+            httpGet: { path: /-/live, port: s3, scheme: HTTP }
             periodSeconds: 5
             timeoutSeconds: 5
             failureThreshold: 120960
           livenessProbe:
-            httpGet: { path: /-/live, port: s3, scheme: {{ $probeScheme }} }
+            httpGet: { path: /-/live, port: s3, scheme: HTTP }
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
           readinessProbe:
-            httpGet: { path: /-/ready, port: s3, scheme: {{ $probeScheme }} }
+            httpGet: { path: /-/ready, port: s3, scheme: HTTP }
             periodSeconds: 5
             timeoutSeconds: 5
           securityContext:

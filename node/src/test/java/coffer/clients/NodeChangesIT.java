@@ -135,7 +135,7 @@ final class NodeChangesIT {
   }
 
   @Test
-  void callsOfTheFirstReleaseAreAnswered() throws Exception {
+  void callsOfTheReleaseBeforeAreAnswered() throws Exception {
     var folder = DataFolder.openUnlocked(first.data());
     try (var rootKey = RootKeys.open(new RootKeySource.GeneratedFile(), first.data())) {
       var authority =

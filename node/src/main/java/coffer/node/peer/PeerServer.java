@@ -28,7 +28,6 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -50,8 +49,6 @@ public final class PeerServer implements AutoCloseable {
   /** Several TLS records at once, which is cheaper for long bodies. Each call may hold as much. */
   private static final int READ_BYTES_MAX = Math.clamp(BODIES_BYTES_MAX / 256, 32 << 10, 256 << 10);
 
-  private static final int REFUSED_NODES_MAX = 1_000;
-
   /** The text of the refusal, with status 403, that makes its receiver stop for good. */
   public static final String FENCED = "fenced";
 
@@ -59,7 +56,7 @@ public final class PeerServer implements AutoCloseable {
 
   private final NodeTls tls;
   private volatile PeerGate gate = PeerGate.OPEN;
-  private final Set<String> refusedNodes = ConcurrentHashMap.newKeySet();
+
   private final ConcurrentSkipListMap<String, PeerHandler> handlers =
       new ConcurrentSkipListMap<>(
           Comparator.comparingInt(String::length).reversed().thenComparing(path -> path));
@@ -132,11 +129,6 @@ public final class PeerServer implements AutoCloseable {
     this.gate = gate;
   }
 
-  /** Whether the node has been refused a call that only members make. */
-  public boolean hasRefused(String nodeId) {
-    return refusedNodes.contains(nodeId);
-  }
-
   /** Number of calls that have arrived from a node; while it grows, the node runs. */
   public long callsFrom(String nodeId) {
     var calls = callsByNode.get(nodeId);
@@ -184,13 +176,9 @@ public final class PeerServer implements AutoCloseable {
         return new Turned(HttpResponseStatus.FORBIDDEN, FENCED, true);
       }
       if (!mayCall(known.get(), path)) {
-        if (gate.outdated().test(known.get().node())) {
-          return new Turned(HttpResponseStatus.SERVICE_UNAVAILABLE, PeerGate.OUTDATED, true);
-        }
-        if (refusedNodes.size() < REFUSED_NODES_MAX) {
-          refusedNodes.add(known.get().node());
-        }
-        return new Turned(HttpResponseStatus.SERVICE_UNAVAILABLE, PeerGate.NOT_A_MEMBER, true);
+        var why =
+            gate.outdated().test(known.get().node()) ? PeerGate.OUTDATED : PeerGate.NOT_A_MEMBER;
+        return new Turned(HttpResponseStatus.SERVICE_UNAVAILABLE, why, true);
       }
       callsByNode.computeIfAbsent(known.get().node(), _ -> new AtomicLong()).incrementAndGet();
       for (Map.Entry<String, PeerHandler> entry : handlers.entrySet()) {

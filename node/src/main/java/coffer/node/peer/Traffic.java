@@ -22,7 +22,6 @@ public enum Traffic {
       "/history/",
       "/fenced",
       "/layout/",
-      "/membership/",
       "/recover/",
       "/root-key",
       "/authority",

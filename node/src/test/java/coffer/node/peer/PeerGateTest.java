@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class PeerGateTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final List<String> PATHS =
-      List.of("/status", "/membership/x", "/index/zone/z", "/chunks/x", "/admin/x", "/greet/x");
+      List.of("/status", "/layout/x", "/index/zone/z", "/chunks/x", "/admin/x", "/greet/x");
 
   private final Set<String> removed = ConcurrentHashMap.newKeySet();
   private final Set<String> outdated = ConcurrentHashMap.newKeySet();
@@ -65,14 +65,12 @@ final class PeerGateTest {
   void removedCallerGetsOnlyWhatAJoiningNodeNeeds() {
     removed.add("caller");
     Traffic.BEFORE_JOINING.forEach(this::call);
-    assertFalse(called.server().hasRefused("caller"));
     for (var path : PATHS) {
       var failure = assertThrows(CompletionException.class, () -> call(path));
       assertTrue(
           PeerServer.saysNotAMember(assertInstanceOf(PeerException.class, failure.getCause())),
           path);
     }
-    assertTrue(called.server().hasRefused("caller"));
   }
 
   @Test
