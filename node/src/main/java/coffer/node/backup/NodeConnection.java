@@ -5,6 +5,7 @@ import coffer.node.backup.service.BackupService;
 import coffer.node.backup.service.NodeCall;
 import coffer.node.config.StartException;
 import coffer.node.peer.FolderSocket;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -104,7 +105,16 @@ public final class NodeConnection implements BackupKeys {
   }
 
   public <T> T call(NodeCall call, Class<T> answer) throws IOException {
-    return NodeCall.JSON.readValue(call(call, NOTHING), answer);
+    try {
+      return NodeCall.JSON.readValue(call(call, NOTHING), answer);
+    } catch (JsonProcessingException unreadable) {
+      throw new CallException(
+          "the node in "
+              + data
+              + " gives an answer that this command cannot read. If it runs a release"
+              + " before 0.5.0, use the command of that release",
+          unreadable);
+    }
   }
 
   @Override

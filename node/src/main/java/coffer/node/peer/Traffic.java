@@ -46,15 +46,18 @@ public enum Traffic {
   /** The question for a node's feature level. */
   public static final String LEVEL = "/features/level";
 
-  /** The exact paths by which nodes find each other and learn whether they can work together. */
-  static final Set<String> OF_ANY_RELEASE = Set.of(GREET, LEVEL);
+  /**
+   * The exact paths by which nodes find each other, and learn whether they can work together and
+   * whether they were removed.
+   */
+  static final Set<String> OF_ANY_RELEASE = Set.of(GREET, LEVEL, "/fenced");
 
   /**
    * The exact paths that a node may call without being a member. On the path of the region's index,
    * the handler accepts nothing from such a node but its announcement as joining.
    */
   static final Set<String> BEFORE_JOINING =
-      Set.of(PING, GREET, "/fenced", "/root-key", "/settings", "/index/region");
+      Set.of(PING, GREET, LEVEL, "/fenced", "/root-key", "/settings", "/index/region");
 
   private static final List<Traffic> ALL = List.of(values());
 

@@ -21,7 +21,8 @@ final class JoinTrial {
    */
   static void run(OpenedFolder opened, PeerEndpoint peering, ActorSystem<?> system) {
     var settings = opened.settings();
-    PeerReleases.requireSupported(peering.others(), peering.calls());
+    PeerReleases.requireSupported(
+        peering.others(), peering.calls(), "Upgrade the cluster before this node joins it");
     EssentialSettings.of(settings).requireSameAs(peering.others(), peering.calls());
     SettingsTrial.requireFree(peering.self().host(), peering.self().raftPort());
     SettingsTrial.tryClientSettings(settings, opened.folder(), opened.clock());

@@ -47,7 +47,11 @@ public record FolderUpgrade(
     if (!others.isEmpty()) {
       var authority = ClusterAuthority.open(DataFolder.tls(folder.path()), rootKey, clock);
       try (var calls = new HttpPeerCalls(new NodeTls(authority, name, List.of(host)))) {
-        PeerReleases.requireSupported(others, calls);
+        PeerReleases.requireSupported(
+            others,
+            calls,
+            "Finish an upgrade of the cluster to 0.5.0 first, or stop all its nodes before you"
+                + " start any with this release");
       }
     }
   }

@@ -30,16 +30,14 @@ public final class PeerReleases {
   /**
    * Blocks.
    *
+   * @param advice a sentence for the operator, without its full stop
    * @throws StartException naming a node that this one cannot work with
    */
-  public static void requireSupported(List<Member> others, PeerCalls calls) {
+  public static void requireSupported(List<Member> others, PeerCalls calls, String advice) {
     var asked = others.stream().map(other -> objection(other, calls)).toList();
     var objection = asked.stream().flatMap(answer -> answer.join().stream()).findFirst();
     if (objection.isPresent()) {
-      throw new StartException(
-          objection.get()
-              + ". Finish an upgrade of the cluster to 0.5.0 first, or stop all its nodes before"
-              + " you start any with this release");
+      throw new StartException(objection.get() + ". " + advice);
     }
   }
 

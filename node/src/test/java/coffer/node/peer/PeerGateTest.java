@@ -1,5 +1,6 @@
 package coffer.node.peer;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -87,18 +88,30 @@ final class PeerGateTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"caller", "called"})
-  void outdatedNodeExchangesOnlyGreetingsAndItsLevel(String node) {
+  void outdatedNodeLearnsOnlyWhetherItMayTakePart(String node) {
     outdated.add(node);
 
     call(Traffic.GREET);
     call(Traffic.LEVEL);
-    for (var path : Stream.concat(PATHS.stream(), Stream.of("/index/region", "/fenced")).toList()) {
+    call("/fenced");
+    for (var path :
+        Stream.concat(PATHS.stream(), Stream.of("/index/region", "/root-key")).toList()) {
       var failure = assertThrows(CompletionException.class, () -> call(path), path).getCause();
       assertEquals(
           PeerException.Kind.UNREACHED, assertInstanceOf(PeerException.class, failure).kind());
       assertTrue(failure.getMessage().contains("too old for this cluster"), failure.getMessage());
     }
     assertFalse(gate.admits(node), "the ports of Raft and Pekko ask this");
+  }
+
+  /** Its rows still have the levels from before the upgrade. */
+  @Test
+  void nodeThatWasRemovedDuringAnUpgradeCanAskForItsFate() {
+    removed.add("caller");
+    outdated.add("called");
+
+    assertDoesNotThrow(() -> call(Traffic.LEVEL));
+    assertDoesNotThrow(() -> call("/fenced"));
   }
 
   @Test

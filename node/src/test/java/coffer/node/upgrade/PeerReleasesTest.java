@@ -33,7 +33,7 @@ final class PeerReleasesTest {
           .server()
           .register(ClusterStatusSource.PATH, _ -> CompletableFuture.completedStage(answer));
       PeerReleases.requireSupported(
-          List.of(PeerNode.member("down", 1), other.member()), own.calls());
+          List.of(PeerNode.member("down", 1), other.member()), own.calls(), "Upgrade it");
     }
   }
 

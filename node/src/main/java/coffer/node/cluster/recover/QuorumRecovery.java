@@ -102,8 +102,8 @@ final class QuorumRecovery {
     }
     if (!round.unready().isEmpty()) {
       throw new StartException(
-          ("node %s was reached, but does not report its state: it is still starting, or has"
-                  + " stopped. See its log and try again; nothing was changed")
+          ("node %s was reached, but does not report its state: it is still starting, has stopped,"
+               + " or runs a release before 0.5.0. See its log and try again; nothing was changed")
               .formatted(PlanText.name(round.unready().getFirst())));
     }
     if (round.plan().survivors().stream().noneMatch(each -> each.self().nodeId().equals(nodeId))) {

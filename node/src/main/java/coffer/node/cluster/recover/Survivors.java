@@ -70,6 +70,8 @@ final class Survivors {
               if (runs(StageFailure.cause(failed))) {
                 reached.add(member.nodeId());
               }
+            } catch (IllegalArgumentException unreadable) {
+              reached.add(member.nodeId());
             }
           });
     }

@@ -80,7 +80,7 @@ public final class ClusterStatusSource {
         DiskRoom.of(disks),
         found,
         background,
-        LevelStatus.of(index.level().levels()),
+        LevelStatus.of(index.level()),
         disks.stream()
             .map(drive -> DriveReport.of(drive, crowding.getOrDefault(drive.id(), 1), machine))
             .toList(),

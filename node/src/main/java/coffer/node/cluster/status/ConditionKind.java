@@ -91,7 +91,10 @@ public enum ConditionKind {
   LINKS_BROKEN(
       Severity.WARNING,
       "Open all three cluster ports between these nodes, in both directions, and stop no others."),
-  NODES_BELOW_LEVEL(Severity.WARNING, "Upgrade them; the cluster cannot be downgraded."),
+  NODES_BELOW_LEVEL(
+      Severity.WARNING,
+      "Stop them, and start them with the release of the others. While they run, do not use"
+          + " coffer recover."),
   NO_LEADER(
       Severity.WARNING,
       "An election takes seconds. If this lasts, check the network between the voters."),

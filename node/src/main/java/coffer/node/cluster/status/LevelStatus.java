@@ -1,7 +1,7 @@
 package coffer.node.cluster.status;
 
+import coffer.node.peer.level.ClusterLevel;
 import coffer.node.peer.level.FeatureLevel;
-import coffer.node.peer.level.Levels;
 import java.util.List;
 
 /**
@@ -10,7 +10,7 @@ import java.util.List;
  * @param cluster the stored level
  * @param release the level of that node's release
  * @param below ids of the members that are not known to have the release's level
- * @param refused ids of those that cannot take part, since they are below the stored level
+ * @param refused ids of those that cannot take part, since they last ran a release that is too old
  */
 public record LevelStatus(int cluster, int release, List<String> below, List<String> refused) {
   public LevelStatus {
@@ -18,14 +18,13 @@ public record LevelStatus(int cluster, int release, List<String> below, List<Str
     refused = List.copyOf(refused);
   }
 
-  public static LevelStatus of(Levels levels) {
+  public static LevelStatus of(ClusterLevel level) {
     int release = FeatureLevel.OWN.number();
+    var levels = level.levels();
     return new LevelStatus(
         levels.cluster(),
         release,
         levels.below(release),
-        levels.members().keySet().stream()
-            .filter(nodeId -> levels.refusal(levels.of(nodeId)).isPresent())
-            .toList());
+        levels.members().keySet().stream().filter(level::isOutdated).toList());
   }
 }

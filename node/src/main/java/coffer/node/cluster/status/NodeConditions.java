@@ -37,7 +37,8 @@ final class NodeConditions {
             about(
                 ConditionKind.NODES_BELOW_LEVEL,
                 reports.members().stream().filter(node -> refused.contains(node.nodeId())).toList(),
-                "A release below the cluster's feature level runs on %s, and cannot take part."),
+                "The last known release of %s is too old for this cluster. Such a node is refused,"
+                    + " and counts as down even if it runs."),
             about(
                 ConditionKind.NODES_CUT_OFF,
                 reports.finding(found -> found.progress().cutOff()),

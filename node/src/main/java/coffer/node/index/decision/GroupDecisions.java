@@ -52,7 +52,7 @@ public final class GroupDecisions {
     for (var group : after.groups()) {
       var known = before.find(group.name());
       if (known.isEmpty()) {
-        requirePossible(view, group, members);
+        requirePossible(view, group);
       }
       // The rows that are restored so far would be in another group than their buckets.
       require(
@@ -73,7 +73,7 @@ public final class GroupDecisions {
     };
   }
 
-  private static void requirePossible(IndexView view, ChosenGroup group, List<Member> members) {
+  private static void requirePossible(IndexView view, ChosenGroup group) {
     require(
         group.name().equals(GroupDirectory.OBJECTS) && group.state() == ChosenGroup.State.FOUNDING,
         "This release cannot create that group.");

@@ -5,7 +5,7 @@ import java.time.Instant;
 /**
  * The state of a node's clock, sent to other nodes and included in the status as JSON.
  *
- * @param now the clock, in ms since 1970; 0 from a node of an earlier version
+ * @param now the clock, in ms since 1970
  * @param witnessed the time that the node has witnessed, likewise
  * @param confirmations how often operators have confirmed the clock
  * @param paused whether expiry is paused, since the clock is not trusted

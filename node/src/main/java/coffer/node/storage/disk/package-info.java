@@ -8,8 +8,7 @@
  *   <li>A small piece is <em>packed</em>. It is appended to a journal, where it is durable, and
  *       later moves to a RocksDB table that it shares with others ({@code PackedBlobs}). A row in
  *       RocksDB says which table that is.
- *   <li>A large blob from an earlier release, or from a cluster in which some node does not know
- *       blob files, has RocksDB tables of its own ({@code LargeBlob}).
+ *   <li>A large blob of release 0.1.0 has RocksDB tables of its own ({@code LargeBlob}).
  * </ul>
  *
  * <p>The catalogue lists the pieces of all three lanes for the repair and the sweep.

@@ -41,7 +41,8 @@ final class QuorumRecoveryTest {
   private enum Phase {
     ANSWERS,
     SILENT,
-    REFUSES
+    REFUSES,
+    UNREADABLE
   }
 
   private final List<String> told = new ArrayList<>();
@@ -73,6 +74,17 @@ final class QuorumRecoveryTest {
   void survivorThatStopsAfterTheQuestionEndsTheRecoveryWithoutChange() {
     behaves("a", Phase.ANSWERS);
     behaves("b", Phase.ANSWERS, Phase.SILENT);
+
+    var refusal = refusal(Duration.ZERO, Duration.ZERO, true);
+
+    assertTrue(refusal.startsWith("node zone/b was reached, but does not report"), refusal);
+    assertEquals(List.of(), steps);
+  }
+
+  @Test
+  void nodeWhoseAnswerCannotBeReadIsNotTakenForLost() {
+    behaves("a", Phase.ANSWERS);
+    behaves("b", Phase.UNREADABLE);
 
     var refusal = refusal(Duration.ZERO, Duration.ZERO, true);
 
@@ -146,6 +158,7 @@ final class QuorumRecoveryTest {
       var left = phases.getOrDefault(to.nodeId(), List.of(Phase.SILENT));
       return switch (left.size() > 1 ? left.removeFirst() : left.getFirst()) {
         case ANSWERS -> CompletableFuture.completedFuture(holdings(to));
+        case UNREADABLE -> CompletableFuture.completedFuture("{}".getBytes(StandardCharsets.UTF_8));
         case SILENT -> CompletableFuture.failedFuture(new PeerException(Kind.UNREACHED, 0, ""));
         case REFUSES -> CompletableFuture.failedFuture(new PeerException(Kind.REFUSED, 503, ""));
       };

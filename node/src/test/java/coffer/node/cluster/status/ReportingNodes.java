@@ -5,6 +5,7 @@ import coffer.node.cluster.census.Holding.State;
 import coffer.node.cluster.status.NodeStatus.Group;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
+import coffer.node.peer.level.ClusterLevel;
 import coffer.node.peer.level.Levels;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.GroupDirectory;
@@ -193,7 +194,7 @@ public final class ReportingNodes {
         DiskRoom.NONE,
         findings,
         node.background,
-        LevelStatus.of(levels),
+        LevelStatus.of(stored(levels)),
         node.drives,
         node.unheard,
         node.overload.orElse(null),
@@ -221,5 +222,11 @@ public final class ReportingNodes {
   /** Each condition as its name and count. */
   List<String> conditions() {
     return status().conditions().stream().map(one -> one.name() + " " + one.count()).toList();
+  }
+
+  private static ClusterLevel stored(Levels levels) {
+    var level = new ClusterLevel();
+    level.become(levels);
+    return level;
   }
 }

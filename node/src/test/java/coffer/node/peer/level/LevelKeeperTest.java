@@ -95,7 +95,7 @@ final class LevelKeeperTest implements Members, LevelKeeper.Region {
 
     keeper.check();
 
-    assertFalse(level.isOutdated("b"));
+    assertFalse(level.isOutdated("a") || level.isOutdated("b"));
     assertTrue(level.isOutdated("c"));
     assertFalse(level.isOutdated("joining"), "the leader judges it by its announcement");
     assertEquals(List.of(), noted);
