@@ -75,7 +75,7 @@ final class DrivesSteps {
     }
     panels.inspect("not-healthy");
     banner.locator("a").click();
-    browser.click("Replace " + disk(6));
+    activate("Replace " + disk(6));
     panels.submitInVain("may be lost with");
     panels.inspect("replace-objection");
     browser.field("Type force to confirm").fill("yes");
@@ -99,7 +99,7 @@ final class DrivesSteps {
 
   void replaceTheThird() throws IOException {
     browser.open("cluster");
-    browser.click("Replace " + disk(6));
+    activate("Replace " + disk(6));
     browser.field("Folder of the new disk").fill(disk(7).toString());
     panels.submitInVain("no such folder");
     Files.createDirectory(disk(7));
@@ -113,20 +113,20 @@ final class DrivesSteps {
   }
 
   void exchangeAWorkingDrive() throws IOException {
-    browser.click("Drain " + disk(5));
+    activate("Drain " + disk(5));
     browser.see("too few for the code 4+2");
     panels.inspect("drain");
     panels.cancel();
-    browser.click("Add drive to this node");
+    activate("Add drive to this node");
     browser.field("Folder").fill(Files.createDirectory(disk(8)).toString());
     panels.submit();
     awaitState(8, "Serving");
     drain();
-    browser.click("Use again " + disk(5));
+    activate("Use again " + disk(5));
     panels.submit();
     awaitState(5, "Serving");
     drain();
-    browser.click("Remove " + disk(5));
+    activate("Remove " + disk(5));
     browser.see("It holds no objects.");
     panels.submit();
     browser.page().waitForCondition(() -> card(5).count() == 0);
@@ -134,7 +134,7 @@ final class DrivesSteps {
   }
 
   private void drain() {
-    browser.click("Drain " + disk(5));
+    activate("Drain " + disk(5));
     browser.see("to 6 other drives");
     panels.submit();
     awaitState(5, "Drained");
@@ -144,6 +144,16 @@ final class DrivesSteps {
     browser.open(OBJECT);
     var saved = browser.page().waitForDownload(() -> browser.click("Download"));
     assertArrayEquals(content, Files.readAllBytes(saved.path()));
+  }
+
+  /**
+   * Uses the keyboard. A new status moves the drives up or down, and a click is lost if that
+   * happens while the mouse button is held.
+   */
+  private void activate(String name) {
+    var button = browser.button(name);
+    button.click(new Locator.ClickOptions().setTrial(true));
+    button.press("Enter");
   }
 
   private void awaitHealthy() {
