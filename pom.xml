@@ -16,15 +16,24 @@
     </license>
   </licenses>
 
-  <!-- Dependencies run one way: node, then http-api, then kms-actor. -->
+  <!-- A module uses only modules above it. docs/design/architecture.md says what each owns. -->
   <modules>
+    <module>kms-actor/base</module>
+    <module>kms-actor/policy</module>
     <module>kms-actor</module>
+    <module>http-api/store</module>
     <module>http-api</module>
+    <module>node/runtime</module>
+    <module>node/peer</module>
+    <module>node/storage</module>
+    <module>node/index</module>
+    <module>node/objects</module>
+    <module>node/server</module>
     <module>node</module>
-    <module>deploy</module>
-    <module>deploy/bench</module>
     <module>deploy/lab</module>
-    <module>deploy/rig</module>
+    <module>deploy</module>
+    <module>deploy/verify/bench</module>
+    <module>deploy/verify/rig</module>
   </modules>
 
   <properties>
@@ -108,6 +117,8 @@
     <tempDir>surefire</tempDir>
     <unit.tags>!slow</unit.tags>
     <it.tags>!slow</it.tags>
+    <!-- A module whose fakes and samples the tests of others use sets this to package, and gets a jar of its test classes. -->
+    <fixtures.phase>none</fixtures.phase>
     <!-- For the modules whose integration tests are all slow. -->
     <slow.skip>true</slow.skip>
     <!-- The tests whose tools .ci/tools provides. -->
@@ -176,6 +187,51 @@
         <version>${prometheus.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.coffer</groupId>
+        <artifactId>coffer-base</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.coffer</groupId>
+        <artifactId>coffer-index</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.coffer</groupId>
+        <artifactId>coffer-objects</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.coffer</groupId>
+        <artifactId>coffer-peer</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.coffer</groupId>
+        <artifactId>coffer-policy</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.coffer</groupId>
+        <artifactId>coffer-runtime</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.coffer</groupId>
+        <artifactId>coffer-server</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.coffer</groupId>
+        <artifactId>coffer-storage</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.coffer</groupId>
+        <artifactId>coffer-store</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.coffer</groupId>
@@ -399,6 +455,12 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
+    <!-- For @GuardedBy, which .ci/lint checks. No node loads it. -->
+    <dependency>
+      <groupId>com.google.errorprone</groupId>
+      <artifactId>error_prone_annotations</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
@@ -459,6 +521,9 @@
             <excludedEnvironmentVariables>COFFER_HOST_FOLDER</excludedEnvironmentVariables>
             <forkCount>${forks}</forkCount>
             <groups>${unit.tags}</groups>
+            <systemPropertyVariables>
+              <coffer.checkout>${maven.multiModuleProjectDirectory}</coffer.checkout>
+            </systemPropertyVariables>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
@@ -466,6 +531,19 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.1</version>
+          <executions>
+            <execution>
+              <id>fixtures</id>
+              <phase>${fixtures.phase}</phase>
+              <goals>
+                <goal>test-jar</goal>
+              </goals>
+              <configuration>
+                <!-- Maven resolves the jar even where it compiles no tests; it is empty then. -->
+                <skip>false</skip>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

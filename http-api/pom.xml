@@ -8,39 +8,16 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>http-api</artifactId>
-  <name>Coffer: the S3 and KMS wire</name>
+  <name>Coffer: the HTTP gateway</name>
 
   <dependencies>
     <dependency>
       <groupId>io.coffer</groupId>
-      <artifactId>kms-actor</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.coffer</groupId>
-      <artifactId>kms-actor</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.dynatrace.hash4j</groupId>
-      <artifactId>hash4j</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
+      <artifactId>coffer-store</artifactId>
     </dependency>
     <dependency>
       <groupId>com.nimbusds</groupId>
       <artifactId>nimbus-jose-jwt</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.prometheus</groupId>
-      <artifactId>prometheus-metrics-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.prometheus</groupId>
-      <artifactId>prometheus-metrics-exposition-textformats</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.httpcomponents.client5</groupId>
@@ -49,14 +26,6 @@
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-http_${scala.binary}</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-stream_${scala.binary}</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
     </dependency>
     <!-- The JavaScript libraries of the console, which browsers load from the node. -->
     <dependency>
@@ -84,11 +53,26 @@
       <artifactId>uplot</artifactId>
       <scope>runtime</scope>
     </dependency>
-    <!-- For @GuardedBy, which .ci/lint checks. No node loads it. -->
     <dependency>
-      <groupId>com.google.errorprone</groupId>
-      <artifactId>error_prone_annotations</artifactId>
-      <scope>provided</scope>
+      <groupId>io.coffer</groupId>
+      <artifactId>coffer-base</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.coffer</groupId>
+      <artifactId>kms-actor</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.coffer</groupId>
+      <artifactId>coffer-store</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

@@ -8,16 +8,16 @@
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>kms-actor</artifactId>
-  <name>Coffer: keys, envelope encryption and the key service</name>
+  <name>Coffer: the key service and IAM</name>
+
+  <properties>
+    <fixtures.phase>package</fixtures.phase>
+  </properties>
 
   <dependencies>
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.github.ben-manes.caffeine</groupId>
-      <artifactId>caffeine</artifactId>
+      <groupId>io.coffer</groupId>
+      <artifactId>coffer-policy</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
@@ -27,10 +27,6 @@
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcprov-jdk18on</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
-    </dependency>
     <!-- Signs faster than the JDK; on other platforms it does not load, and the JDK signs. -->
     <dependency>
       <groupId>software.amazon.cryptools</groupId>
@@ -38,33 +34,12 @@
       <classifier>linux-x86_64</classifier>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>io.coffer</groupId>
+      <artifactId>coffer-base</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <!-- The fakes that the tests of the other modules use too. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>fakes</id>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-            <configuration>
-              <!-- Maven resolves the jar even where it compiles no tests; it is empty then. -->
-              <skip>false</skip>
-              <includes>
-                <include>**/BothModes.class</include>
-                <include>**/KmsFixture*.class</include>
-                <include>**/MemoryKeyRing*.class</include>
-                <include>**/MovableClock*.class</include>
-              </includes>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -49,13 +49,15 @@ find_build_jdk() {
   echo "$jdk"
 }
 
-# is_built MARK MODULE...: whether the mark exists and no source of the modules is newer.
+# is_built MARK MODULE...: whether the mark exists and no source of the modules, or of those in their folders, is newer.
 is_built() {
-  local mark=$1 module newer sources=("$root/pom.xml")
+  local mark=$1 module source newer sources=("$root/pom.xml")
   shift
   [[ -e "$mark" ]] || return 1
   for module in "$@"; do
-    sources+=("$root/$module/pom.xml" "$root/$module/src/main")
+    for source in "$root/$module"/{,*/}{pom.xml,src/main}; do
+      [[ ! -e "$source" ]] || sources+=("$source")
+    done
   done
   newer=$(find "${sources[@]}" -newer "$mark" -print -quit)
   [[ -z "$newer" ]]

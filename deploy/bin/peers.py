@@ -1,6 +1,6 @@
 """Starts Coffer and other S3 servers for bench-minio, bench-headline and bench-index, and measures them in turns.
 
-All run in a network namespace of their own, since a distributed MinIO refuses loopback addresses. The scripts in deploy/import start
+All run in a network namespace of their own, since a distributed MinIO refuses loopback addresses. The scripts in deploy/verify/import start
 their servers with the same functions, on loopback.
 """
 

@@ -1,6 +1,6 @@
 package coffer.admin;
 
-import coffer.kms.stage.Timeouts;
+import coffer.stage.Timeouts;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;

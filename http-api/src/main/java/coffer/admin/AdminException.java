@@ -1,8 +1,8 @@
 package coffer.admin;
 
 import coffer.iam.IamException;
-import coffer.kms.stage.Reason;
-import coffer.kms.stage.StageFailure;
+import coffer.stage.Reason;
+import coffer.stage.StageFailure;
 import coffer.store.StoreException;
 import java.io.IOException;
 import java.io.Serial;

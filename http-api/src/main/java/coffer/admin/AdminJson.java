@@ -1,6 +1,6 @@
 package coffer.admin;
 
-import coffer.kms.stage.Reason;
+import coffer.stage.Reason;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;

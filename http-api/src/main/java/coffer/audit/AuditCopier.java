@@ -2,7 +2,7 @@ package coffer.audit;
 
 import coffer.audit.AuditSurvey.Offer;
 import coffer.audit.HeldLog.LogFile;
-import coffer.kms.stage.Reason;
+import coffer.stage.Reason;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Instant;

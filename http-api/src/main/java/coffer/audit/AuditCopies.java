@@ -1,7 +1,7 @@
 package coffer.audit;
 
 import coffer.audit.HeldLog.LogFile;
-import coffer.kms.durable.DurableFile;
+import coffer.durable.DurableFile;
 import coffer.logfile.RotatingFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package coffer.audit;
 
-import coffer.kms.durable.DurableFile;
+import coffer.durable.DurableFile;
 import coffer.logfile.PinnedFolder;
 import coffer.logfile.RotatingFile;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package coffer.audit;
 
-import coffer.kms.stage.StageFailure;
+import coffer.stage.StageFailure;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

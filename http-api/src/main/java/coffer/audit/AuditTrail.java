@@ -1,6 +1,6 @@
 package coffer.audit;
 
-import coffer.kms.stage.StageFailure;
+import coffer.stage.StageFailure;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;

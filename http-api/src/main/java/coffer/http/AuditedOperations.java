@@ -5,7 +5,7 @@ import coffer.http.error.S3Errors;
 import coffer.http.observe.audit.AuditRecords;
 import coffer.http.s3.routing.Route;
 import coffer.http.wire.S3Response;
-import coffer.kms.stage.RequestScope;
+import coffer.stage.RequestScope;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.Buckets;
 import java.util.Optional;

@@ -6,7 +6,7 @@ import coffer.http.s3.operation.EarlyHeaders;
 import coffer.http.server.ErrorResponse;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
-import coffer.kms.stage.Timeouts;
+import coffer.stage.Timeouts;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,7 @@
 package coffer.outbound;
 
 import coffer.outbound.Call.Reply;
+import coffer.trust.Authorities;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ProxySelector;

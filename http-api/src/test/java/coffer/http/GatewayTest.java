@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.fixture.Unreachable;
 import coffer.http.Monitoring.Probe;
 import coffer.http.auth.Authentication;
 import coffer.http.auth.Caller;
@@ -12,7 +13,6 @@ import coffer.http.fakes.FakeKeys;
 import coffer.http.fakes.InMemoryBuckets;
 import coffer.http.fakes.Samples;
 import coffer.http.fakes.Signer;
-import coffer.http.fakes.Unreachable;
 import coffer.http.observe.audit.AuditRecords;
 import coffer.http.wire.Entity;
 import coffer.http.wire.S3Request;

@@ -1,10 +1,10 @@
 package coffer.node;
 
-import coffer.kms.stage.Reason;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
 import coffer.node.config.OffsetClock;
 import coffer.node.start.Node;
+import coffer.stage.Reason;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -12,7 +12,7 @@ import coffer.node.config.DataFolder;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.peer.tls.NodeName;
 import coffer.node.peer.tls.NodeTls;
-import coffer.outbound.Authorities;
+import coffer.trust.Authorities;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -2,6 +2,7 @@ package coffer.clients;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.fixture.FreePorts;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

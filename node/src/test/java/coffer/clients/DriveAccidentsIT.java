@@ -7,12 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.fixture.FreePorts;
 import coffer.kms.rootkey.RootKeyException;
-import coffer.kms.rootkey.VitalFile;
 import coffer.node.config.DataFolder;
 import coffer.node.config.StartException;
 import coffer.node.runtime.Folders;
 import coffer.node.runtime.LiveFolder;
+import coffer.vital.VitalFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -54,7 +54,7 @@ import software.amazon.awssdk.services.s3.model.Tag;
 
 /**
  * {@code coffer import} from one Coffer or a {@link StubStore} into another; each test has a bucket
- * of its own. {@code deploy/import/check.py} does the same with MinIO.
+ * of its own. {@code deploy/verify/import/check.py} does the same with MinIO.
  */
 final class ImportIT {
   private static final String ODD = "a b+c/../ü\n%?#";

@@ -1,5 +1,6 @@
 package coffer.clients;
 
+import coffer.fixture.FreePorts;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.DataFolder;

@@ -2,6 +2,7 @@ package coffer.clients;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.fixture.FreePorts;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,6 +2,7 @@ package coffer.clients;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.fixture.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -3,6 +3,7 @@ package coffer.clients;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
+import coffer.fixture.FreePorts;
 import coffer.manual.MetricsPage;
 import coffer.manual.MetricsPage.Metric;
 import coffer.node.client.S3Access;

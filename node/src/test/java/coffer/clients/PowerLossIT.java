@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.clients.LoopDisk.Format;
+import coffer.fixture.FreePorts;
 import coffer.node.index.log.file.LogFiles;
 import coffer.node.index.log.file.SegmentFile;
 import coffer.node.index.log.raft.RaftFolder;

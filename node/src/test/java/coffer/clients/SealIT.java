@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.kms.rootkey.PrivateFile;
 import coffer.kms.rootkey.RootKeys;
 import coffer.node.config.MirrorPaths;
 import coffer.node.config.seal.SoftHsm;
+import coffer.vital.PrivateFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -3,6 +3,7 @@ package coffer.clients;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.fixture.FreePorts;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.config.DataFolder;
 import coffer.node.runtime.mark.CheckedProperties;

@@ -2,6 +2,7 @@ package coffer.clients;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.fixture.FreePorts;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.runtime.Folders;

@@ -3,6 +3,7 @@ package coffer.clients;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import coffer.fixture.FreePorts;
 import coffer.node.runtime.Folders;
 import java.io.IOException;
 import java.net.URI;

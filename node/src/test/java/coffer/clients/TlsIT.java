@@ -10,7 +10,7 @@ import coffer.node.cluster.status.StatusPage;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.peer.tls.IssuedPem;
 import coffer.node.peer.tls.TlsContexts;
-import coffer.outbound.Authorities;
+import coffer.trust.Authorities;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

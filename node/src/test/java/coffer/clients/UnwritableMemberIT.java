@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import coffer.fixture.FreePorts;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.concurrent.Executors;

@@ -3,10 +3,10 @@ package coffer.clients;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import coffer.kms.rootkey.VitalFile;
 import coffer.node.config.DataFolder;
 import coffer.node.config.SecretLinks;
 import coffer.node.runtime.Folders;
+import coffer.vital.VitalFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -34,7 +34,7 @@ final class BuildScriptTest {
     Files.createDirectories(folder.resolve("deploy/bin"));
     Files.copy(
         SourcesTest.CHECKOUT.resolve("deploy/bin/build.sh"), folder.resolve("deploy/bin/build.sh"));
-    for (var module : List.of(".", "kms-actor", "http-api", "node")) {
+    for (var module : List.of(".", "kms-actor", "http-api", "node", "node/storage")) {
       Files.createDirectories(folder.resolve(module + "/src/main"));
       Files.createFile(folder.resolve(module + "/pom.xml"));
     }
@@ -89,12 +89,13 @@ final class BuildScriptTest {
     assertEquals(List.of("wrapper " + BUILD), builds());
   }
 
-  @Test
-  void onlyAChangedSourceIsBuiltAgain() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"http-api/src/main", "node/storage/src/main", "node/storage/pom.xml"})
+  void onlyAChangedSourceIsBuiltAgain(String source) throws Exception {
     run(0, "build_node");
     assertEquals(List.of(), run(0, "build_node"));
     var later = FileTime.from(Instant.now().plusSeconds(60));
-    Files.setLastModifiedTime(folder.resolve("http-api/src/main"), later);
+    Files.setLastModifiedTime(folder.resolve(source), later);
     assertEquals(List.of(), run(0, "COFFER_BUILD=never build_node"));
     run(0, "build_node");
     assertEquals(2, builds().size());

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Each deletion of a blob's bytes has a row in the page of invariants, and each row a check. */
 final class CheckedDeletionsTest {
   private static final String PAGE = "docs/design/invariants.md";
-  private static final String STORAGE = "node/src/main/java/coffer/node/storage";
+  private static final String STORAGE = "node/storage/src/main/java";
   private static final Pattern DELETION =
       Pattern.compile(
           "(\\.|::)(delete|deleteAll|deleteIfExists|deleteRange|deleteFilesInRanges|discard"
@@ -70,8 +70,12 @@ final class CheckedDeletionsTest {
   void eachInvariantIsReportedTestedAndExplained() throws IOException {
     var checkout = Checkout.OWN;
     var places = new TreeMap<String, String>();
-    places.put("code", text(checkout.files("node/src/main/java/coffer/node"), "Invariant."));
-    places.put("tests", text(checkout.files("node/src/test/java/coffer/node"), "Invariant."));
+    places.put("code", text(checkout.productSources(), "Invariant."));
+    var tests =
+        checkout.files("node").stream()
+            .filter(file -> checkout.name(file).contains("/src/test/java/coffer/node/"))
+            .toList();
+    places.put("tests", text(tests, "Invariant."));
     places.put("design", checkout.page(PAGE).text().replace("`", "Invariant."));
     places.put(
         "manual", checkout.page("docs/operate/recovery.md").text().replace("`", "Invariant."));

@@ -16,13 +16,25 @@ public record Checkout(Path root) {
 
   private static final Set<String> GENERATED = Set.of("target", "node_modules", "__pycache__");
 
-  /** The pages at the top, in {@code docs} and in {@code deploy}. */
+  /**
+   * The pages at the top, in {@code docs} and {@code deploy}, and the first pages of the modules.
+   */
   public List<Page> pages() throws IOException {
     var found = new ArrayList<>(files("docs", "deploy"));
+    files("kms-actor", "http-api", "node").stream()
+        .filter(file -> !name(file).contains("/src/"))
+        .forEach(found::add);
     try (var top = Files.list(root)) {
       top.forEach(found::add);
     }
     return found.stream().filter(Page::isPage).sorted().map(Page::new).toList();
+  }
+
+  /** The Java sources of the product's modules, without tests. */
+  public List<Path> productSources() throws IOException {
+    return files("kms-actor", "http-api", "node").stream()
+        .filter(file -> name(file).contains("/src/main/java/"))
+        .toList();
   }
 
   Page page(String name) {

@@ -13,8 +13,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.house.FloorPlan.Use;
 import coffer.http.s3.configuration.InventoryConfiguration;
 import coffer.http.s3.configuration.RuleParsing;
-import coffer.kms.stage.StageFailure;
 import coffer.policy.ParsedDocuments;
+import coffer.stage.StageFailure;
 import coffer.store.Failure;
 import coffer.store.bucket.BucketDocument;
 import coffer.store.lock.ObjectLockConfiguration;
@@ -36,10 +36,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests of the dependencies between modules and packages: {@code node} depends on {@code http-api},
- * which depends on {@code kms-actor}.
- */
+/** Tests of the dependencies between packages, where the modules do not enforce them. */
 final class DependenciesTest {
   private static final String PREFIX = "coffer.";
 
@@ -177,17 +174,6 @@ final class DependenciesTest {
         || (!access.getTargetOwner().isEquivalentTo(RuleParsing.class)
             && access.getTarget().resolveMember().orElse(null) instanceof JavaCodeUnit method
             && method.getAccessesFromSelf().stream().anyMatch(direct));
-  }
-
-  @Test
-  void onlyNodeUsesDatabaseAndRaft() {
-    noClasses()
-        .that()
-        .resideOutsideOfPackage("coffer.node..")
-        .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage("org.rocksdb..", "org.apache.ratis..")
-        .check(CLASSES);
   }
 
   @Test

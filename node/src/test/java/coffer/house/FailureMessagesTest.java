@@ -1,11 +1,10 @@
 package coffer.house;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.kms.stage.Reason;
-import coffer.metrics.Metrics;
-import coffer.node.Main;
+import coffer.stage.Reason;
+import java.io.File;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.CodeElement;
@@ -18,15 +17,13 @@ import java.lang.classfile.instruction.LoadInstruction;
 import java.lang.classfile.instruction.LocalVariable;
 import java.lang.constant.ClassDesc;
 import java.lang.invoke.MethodHandles;
-import java.net.URISyntaxException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.Logger;
 
 /**
@@ -34,15 +31,23 @@ import org.slf4j.Logger;
  * {@link Reason} gives the cause in words. The types of variables are read from the bytecode.
  */
 final class FailureMessagesTest {
-  @ParameterizedTest
-  @ValueSource(classes = {Reason.class, Metrics.class, Main.class})
-  void noFailureBecomesTextByItsToString(Class<?> ofModule) throws Exception {
+  /** The folders and jars of the modules, without those of their tests. */
+  private static final Pattern PRODUCT =
+      Pattern.compile("/target/(classes|[^/]*(?<!-tests)[.]jar)$");
+
+  @Test
+  void noFailureBecomesTextByItsToString() throws IOException {
     var found = new ArrayList<String>();
-    var classes = classFiles(ofModule);
+    var classes = new ArrayList<byte[]>();
+    for (var entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
+      if (PRODUCT.matcher(entry).find()) {
+        classes.addAll(classFiles(Path.of(entry)));
+      }
+    }
     classes.forEach(bytes -> found.addAll(conversions(bytes)));
     found.removeIf(place -> place.startsWith(Reason.class.getName() + ":"));
 
-    assertFalse(classes.isEmpty());
+    assertTrue(classes.size() >= Checkout.OWN.productSources().size(), "a module is missing");
     assertEquals(List.of(), found, "use Reason.of");
   }
 
@@ -147,8 +152,7 @@ final class FailureMessagesTest {
     }
   }
 
-  private static List<byte[]> classFiles(Class<?> ofModule) throws IOException, URISyntaxException {
-    var place = Path.of(ofModule.getProtectionDomain().getCodeSource().getLocation().toURI());
+  private static List<byte[]> classFiles(Path place) throws IOException {
     if (Files.isDirectory(place)) {
       return classFilesIn(place);
     }

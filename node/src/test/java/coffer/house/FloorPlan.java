@@ -57,7 +57,7 @@ record FloorPlan(Map<String, Integer> rows) {
     return found;
   }
 
-  private static String box(String name) {
+  static String box(String name) {
     var parts = name.split("\\.");
     return OPENED.contains(parts[0]) && parts.length > 1 ? parts[0] + "." + parts[1] : parts[0];
   }

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -41,13 +40,9 @@ final class RootKeyUsesTest {
   @Test
   void manualSaysWhoRenewsEachSecret() throws IOException {
     var users = new TreeSet<String>();
-    for (var module : List.of("kms-actor", "http-api", "node")) {
-      try (var files = Files.walk(SourcesTest.CHECKOUT.resolve(module + "/src/main/java"))) {
-        for (var file : files.filter(Files::isRegularFile).toList()) {
-          if (usesRootKey(Files.readString(file))) {
-            users.add(file.getFileName().toString().replace(".java", ""));
-          }
-        }
+    for (var file : Checkout.OWN.productSources()) {
+      if (usesRootKey(Files.readString(file))) {
+        users.add(file.getFileName().toString().replace(".java", ""));
       }
     }
     users.removeAll(WITHOUT_SECRET);

@@ -99,8 +99,7 @@ final class ThreadsTest {
     var allowed = list.values().stream().flatMap(Pattern.compile("\\s+")::splitAsStream).toList();
     var unused = new TreeSet<>(allowed);
     var wrong = new ArrayList<String>();
-    for (var file :
-        checkout.files("kms-actor/src/main/java", "http-api/src/main/java", "node/src/main/java")) {
+    for (var file : checkout.productSources()) {
       if (!COMMANDS.matcher(file.toString()).find() && use.matcher(Files.readString(file)).find()) {
         allowed.stream()
             .filter(name -> file.endsWith(name + ".java"))

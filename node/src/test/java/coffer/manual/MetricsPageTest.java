@@ -2,9 +2,9 @@ package coffer.manual;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import coffer.house.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -26,12 +26,8 @@ final class MetricsPageTest {
   @Test
   void pageListsTheMetricsInTheSources() throws IOException {
     var named = new TreeSet<String>();
-    for (var module : List.of("kms-actor", "http-api", "node")) {
-      try (var files = Files.walk(Page.CHECKOUT.resolve(module).resolve("src/main/java"))) {
-        for (var source : files.filter(Files::isRegularFile).toList()) {
-          LITERAL.matcher(Files.readString(source)).results().forEach(at -> named.add(at.group()));
-        }
-      }
+    for (var source : Checkout.OWN.productSources()) {
+      LITERAL.matcher(Files.readString(source)).results().forEach(at -> named.add(at.group()));
     }
     assertEquals(named, MetricsPage.read().keySet());
   }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
  */
 final class PublicApiTest {
   private static final List<Path> FOLDERS =
-      Stream.of(".", "../../node", "../../http-api")
+      Stream.of(".", "../../node/server", "../../http-api/store")
           .map(module -> Path.of(module, "target/classes"))
           .toList();
 

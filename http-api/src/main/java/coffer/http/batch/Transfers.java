@@ -4,7 +4,7 @@ import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.http.wire.S3Response;
 import coffer.http.wire.Turn;
-import coffer.kms.stage.RequestScope;
+import coffer.stage.RequestScope;
 import coffer.store.HeapShare;
 import coffer.store.object.Plaintext;
 import java.time.Duration;

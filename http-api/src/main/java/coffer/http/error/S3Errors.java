@@ -2,7 +2,7 @@ package coffer.http.error;
 
 import coffer.iam.IamException;
 import coffer.kms.key.KmsException;
-import coffer.kms.stage.StageFailure;
+import coffer.stage.StageFailure;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import org.slf4j.Logger;

@@ -3,7 +3,7 @@ package coffer.http.server;
 import coffer.http.server.socket.Acceptor;
 import coffer.http.server.socket.SocketAbort;
 import coffer.http.server.socket.SocketStage;
-import coffer.kms.stage.Timeouts;
+import coffer.stage.Timeouts;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;

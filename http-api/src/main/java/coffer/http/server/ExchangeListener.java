@@ -1,7 +1,7 @@
 package coffer.http.server;
 
 import coffer.http.wire.S3Request;
-import coffer.kms.stage.RequestScope;
+import coffer.stage.RequestScope;
 import java.util.List;
 
 /** A listener for all exchanges of a server, such as the access log. Its methods do not block. */

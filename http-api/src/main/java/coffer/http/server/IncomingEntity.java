@@ -3,7 +3,7 @@ package coffer.http.server;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.http.wire.Entity;
-import coffer.kms.stage.Timeouts;
+import coffer.stage.Timeouts;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -3,7 +3,7 @@ package coffer.http.server;
 import coffer.http.wire.Connection.Route;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
-import coffer.kms.stage.RequestScope;
+import coffer.stage.RequestScope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import coffer.http.error.S3Error;
 import coffer.http.error.S3Errors;
 import coffer.http.error.S3Exception;
 import coffer.http.wire.BodyBufferBudget.Sender;
-import coffer.kms.stage.Timeline;
+import coffer.stage.Timeline;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package coffer.http.wire;
 
-import coffer.kms.stage.Timeouts;
+import coffer.stage.Timeouts;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;

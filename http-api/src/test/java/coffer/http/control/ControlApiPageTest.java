@@ -1,16 +1,16 @@
 package coffer.http.control;
 
+import coffer.fixture.Unreachable;
 import coffer.http.fakes.EmptyServices;
 import coffer.http.fakes.FakeKeys;
 import coffer.http.fakes.InMemoryBuckets;
-import coffer.http.fakes.MemoryJobRows;
 import coffer.http.fakes.ReferencePage;
 import coffer.http.fakes.Samples;
-import coffer.http.fakes.Unreachable;
 import coffer.http.s3.access.Access;
 import coffer.http.s3.access.Permissions;
 import coffer.http.s3.access.S3Roles;
 import coffer.store.job.Jobs;
+import coffer.store.job.MemoryJobRows;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Clock;

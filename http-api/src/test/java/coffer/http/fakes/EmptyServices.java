@@ -1,5 +1,6 @@
 package coffer.http.fakes;
 
+import coffer.fixture.Unreachable;
 import coffer.http.s3.access.UserPolicies;
 import coffer.http.s3.accesspoint.AccessPoints;
 import coffer.http.s3.operation.event.Listeners;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.http.wire.BodyBufferBudget.Sender;
-import coffer.kms.stage.StageFailure;
+import coffer.stage.StageFailure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.OptionalLong;

@@ -3,7 +3,7 @@ package coffer.kms.actor;
 import coffer.kms.envelope.TamperedException;
 import coffer.kms.key.KmsException;
 import coffer.kms.key.KmsException.Code;
-import coffer.kms.stage.StageFailure;
+import coffer.stage.StageFailure;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 

@@ -1,6 +1,6 @@
 package coffer.kms.asymmetric;
 
-import coffer.kms.stage.Reason;
+import coffer.stage.Reason;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;

@@ -2,7 +2,7 @@ package coffer.kms.key;
 
 import coffer.kms.key.KmsException.Code;
 import coffer.kms.ring.KeySpec;
-import coffer.kms.stage.RequestScope;
+import coffer.stage.RequestScope;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

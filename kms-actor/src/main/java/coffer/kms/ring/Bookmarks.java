@@ -1,6 +1,6 @@
 package coffer.kms.ring;
 
-import coffer.kms.stage.Reason;
+import coffer.stage.Reason;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

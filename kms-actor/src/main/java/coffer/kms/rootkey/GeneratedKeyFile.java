@@ -1,5 +1,7 @@
 package coffer.kms.rootkey;
 
+import coffer.vital.PrivateFile;
+import coffer.vital.VitalFile;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;

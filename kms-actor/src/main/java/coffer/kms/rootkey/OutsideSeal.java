@@ -1,8 +1,10 @@
 package coffer.kms.rootkey;
 
 import coffer.kms.envelope.TamperedException;
-import coffer.kms.stage.Backoff;
-import coffer.kms.stage.Reason;
+import coffer.stage.Backoff;
+import coffer.stage.Reason;
+import coffer.vital.PrivateFile;
+import coffer.vital.VitalFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

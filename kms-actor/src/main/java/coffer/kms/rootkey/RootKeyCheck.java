@@ -1,5 +1,6 @@
 package coffer.kms.rootkey;
 
+import coffer.vital.PrivateFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

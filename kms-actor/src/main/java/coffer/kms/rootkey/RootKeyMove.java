@@ -1,11 +1,12 @@
 package coffer.kms.rootkey;
 
-import coffer.kms.durable.DurableFile;
+import coffer.durable.DurableFile;
 import coffer.kms.rootkey.RootKeySource.GeneratedFile;
 import coffer.kms.rootkey.RootKeySource.KeyFile;
 import coffer.kms.rootkey.RootKeySource.Outside;
 import coffer.kms.rootkey.RootKeySource.Passphrase;
-import coffer.kms.stage.Reason;
+import coffer.stage.Reason;
+import coffer.vital.PrivateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

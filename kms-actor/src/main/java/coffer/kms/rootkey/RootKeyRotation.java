@@ -1,12 +1,14 @@
 package coffer.kms.rootkey;
 
-import coffer.kms.durable.DurableFile;
+import coffer.durable.DurableFile;
 import coffer.kms.envelope.TamperedException;
 import coffer.kms.rootkey.RootKeySource.KeyFile;
 import coffer.kms.rootkey.RootKeySource.Outside;
 import coffer.kms.rootkey.RootKeySource.Passphrase;
 import coffer.kms.rootkey.Rotation.Stage;
-import coffer.kms.stage.Reason;
+import coffer.stage.Reason;
+import coffer.vital.PrivateFile;
+import coffer.vital.VitalFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,13 +1,15 @@
 package coffer.kms.rootkey;
 
-import coffer.kms.durable.DurableFile;
-import coffer.kms.durable.ProcessUser;
+import coffer.durable.DurableFile;
+import coffer.durable.ProcessUser;
 import coffer.kms.envelope.TamperedException;
 import coffer.kms.rootkey.RootKeySource.GeneratedFile;
 import coffer.kms.rootkey.RootKeySource.KeyFile;
 import coffer.kms.rootkey.RootKeySource.Outside;
 import coffer.kms.rootkey.RootKeySource.Passphrase;
-import coffer.kms.stage.Reason;
+import coffer.stage.Reason;
+import coffer.vital.PrivateFile;
+import coffer.vital.VitalFile;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;

@@ -9,7 +9,7 @@ import coffer.kms.ring.KeyRecord;
 import coffer.kms.ring.KeyRing.Write;
 import coffer.kms.ring.KeyState;
 import coffer.kms.ring.Stored;
-import coffer.kms.stage.StageFailure;
+import coffer.stage.StageFailure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -60,7 +60,7 @@ import coffer.kms.operation.signature.Sign;
 import coffer.kms.operation.signature.Verify;
 import coffer.kms.operation.signature.VerifyMac;
 import coffer.kms.ring.KeyRing;
-import coffer.kms.stage.StageFailure;
+import coffer.stage.StageFailure;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.ArrayList;

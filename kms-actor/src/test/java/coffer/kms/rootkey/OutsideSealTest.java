@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.kms.rootkey.RootKeySource.Outside;
 import coffer.kms.rootkey.WrappingKey.Kind;
+import coffer.vital.PrivateFile;
+import coffer.vital.VitalFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.kms.rootkey.RootKeySource.GeneratedFile;
 import coffer.kms.rootkey.RootKeySource.KeyFile;
+import coffer.vital.PrivateFile;
+import coffer.vital.VitalFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,6 @@
 package coffer.node.cli;
 
 import coffer.admin.AdminException;
-import coffer.kms.stage.Reason;
 import coffer.node.admin.AdminClient;
 import coffer.node.backup.Backup;
 import coffer.node.backup.Prune;
@@ -19,6 +18,7 @@ import coffer.node.config.RememberedMount;
 import coffer.node.config.StartException;
 import coffer.node.config.UserPath;
 import coffer.node.runtime.Count;
+import coffer.stage.Reason;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

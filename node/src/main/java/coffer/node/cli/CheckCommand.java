@@ -1,13 +1,13 @@
 package coffer.node.cli;
 
 import coffer.admin.AdminException;
-import coffer.kms.stage.Reason;
 import coffer.node.admin.storage.CheckRoutes;
 import coffer.node.cli.option.StoreOptions;
 import coffer.node.cluster.check.CheckEvent;
 import coffer.node.cluster.check.CheckReport;
 import coffer.node.cluster.check.Question;
 import coffer.node.config.StartException;
+import coffer.stage.Reason;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicBoolean;

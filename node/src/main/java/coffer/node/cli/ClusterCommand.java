@@ -1,6 +1,5 @@
 package coffer.node.cli;
 
-import coffer.kms.stage.Reason;
 import coffer.leniency.Strictness;
 import coffer.node.cli.option.LocalOnly;
 import coffer.node.cluster.local.LocalCluster;
@@ -17,6 +16,7 @@ import coffer.node.config.OptionNumber;
 import coffer.node.config.StartException;
 import coffer.node.config.UserPath;
 import coffer.node.start.ClusterFolder;
+import coffer.stage.Reason;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,14 +2,14 @@ package coffer.node.cli;
 
 import coffer.admin.AdminException;
 import coffer.kms.rootkey.RootKeyException;
-import coffer.kms.stage.Reason;
-import coffer.kms.stage.StageFailure;
 import coffer.node.client.RemoteFailure;
 import coffer.node.config.StartException;
 import coffer.node.config.seal.RefusedPinException;
 import coffer.node.index.log.DamagedLogException;
 import coffer.node.peer.tls.TlsException;
 import coffer.node.storage.ChunkStoreException;
+import coffer.stage.Reason;
+import coffer.stage.StageFailure;
 import coffer.store.StoreException;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,10 +1,10 @@
 package coffer.node.cli;
 
-import coffer.kms.stage.Reason;
 import coffer.node.cli.option.LocalOnly;
 import coffer.node.config.NearestName;
 import coffer.node.config.StartException;
 import coffer.node.config.UserPath;
+import coffer.stage.Reason;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,12 @@
 package coffer.node.cli;
 
 import coffer.admin.AdminException;
-import coffer.kms.stage.Reason;
 import coffer.node.admin.AdminClient;
 import coffer.node.admin.storage.IndexRoutes;
 import coffer.node.cli.option.StoreOptions;
 import coffer.node.cluster.status.IndexNodes;
 import coffer.node.config.StartException;
+import coffer.stage.Reason;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;

@@ -2,7 +2,7 @@ package coffer.node.cli;
 
 import ch.qos.logback.classic.pattern.ThrowableProxyConverter;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import coffer.kms.stage.RequestScope;
+import coffer.stage.RequestScope;
 import com.fasterxml.jackson.core.JsonFactory;
 import java.io.IOException;
 import java.io.StringWriter;

@@ -1,6 +1,5 @@
 package coffer.node.cli;
 
-import coffer.kms.stage.Reason;
 import coffer.node.admin.storage.LayoutRoutes;
 import coffer.node.cli.option.StoreOptions;
 import coffer.node.cluster.check.LayoutReport;
@@ -11,6 +10,7 @@ import coffer.node.config.Quantities;
 import coffer.node.config.StartException;
 import coffer.node.planner.Coding;
 import coffer.node.runtime.Count;
+import coffer.stage.Reason;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,5 @@
 package coffer.node.cli;
 
-import coffer.kms.stage.Reason;
 import coffer.node.admin.storage.StopRoutes.Verdict;
 import coffer.node.cli.option.NodeNames;
 import coffer.node.cli.option.StoreOptions;
@@ -10,6 +9,7 @@ import coffer.node.cluster.status.StopCheck;
 import coffer.node.config.DataFolder;
 import coffer.node.config.Quantities;
 import coffer.node.config.StartException;
+import coffer.stage.Reason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package coffer.node.cli;
 
 import ch.qos.logback.classic.pattern.ClassicConverter;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import coffer.kms.stage.RequestScope;
+import coffer.stage.RequestScope;
 
 /**
  * The word {@code %request} of log patterns: the id of the request that the logging thread works

@@ -1,7 +1,6 @@
 package coffer.node.cli;
 
 import coffer.admin.AdminException;
-import coffer.kms.stage.Reason;
 import coffer.node.admin.AdminClient;
 import coffer.node.admin.CredentialRoutes;
 import coffer.node.cli.option.FolderOptions;
@@ -9,6 +8,7 @@ import coffer.node.cli.option.LocalOnly;
 import coffer.node.config.RootCredentials;
 import coffer.node.config.StartException;
 import coffer.node.peer.FolderSocket;
+import coffer.stage.Reason;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

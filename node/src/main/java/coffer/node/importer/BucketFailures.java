@@ -1,10 +1,10 @@
 package coffer.node.importer;
 
-import coffer.kms.stage.Reason;
 import coffer.node.config.StartException;
 import coffer.node.importer.side.Listings;
 import coffer.node.importer.side.SideFailure;
 import coffer.node.importer.side.Workers;
+import coffer.stage.Reason;
 import java.util.function.BiConsumer;
 
 /**

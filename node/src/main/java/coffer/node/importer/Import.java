@@ -1,6 +1,5 @@
 package coffer.node.importer;
 
-import coffer.kms.stage.Reason;
 import coffer.node.client.S3Access;
 import coffer.node.client.SignedClient;
 import coffer.node.config.StartException;
@@ -23,6 +22,7 @@ import coffer.node.importer.side.SideFailure;
 import coffer.node.importer.side.Workers;
 import coffer.node.importer.verify.Comparison;
 import coffer.node.runtime.pace.Throttle;
+import coffer.stage.Reason;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Map;

@@ -3,7 +3,7 @@ package coffer.node.start;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.clients.FreePorts;
+import coffer.fixture.FreePorts;
 import coffer.node.admin.AdminClient;
 import coffer.node.admin.WorkerRoutes;
 import coffer.node.config.NodeConfiguration;

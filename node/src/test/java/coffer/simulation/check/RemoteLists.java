@@ -1,6 +1,5 @@
 package coffer.simulation.check;
 
-import coffer.kms.stage.Reason;
 import coffer.node.index.GroupBlobList;
 import coffer.node.index.GroupBlobLists;
 import coffer.node.index.GroupRows;
@@ -13,6 +12,7 @@ import coffer.simulation.cluster.SimulatedCluster;
 import coffer.simulation.cluster.Time;
 import coffer.simulation.cluster.Violation;
 import coffer.simulation.scheduler.Scheduler;
+import coffer.stage.Reason;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

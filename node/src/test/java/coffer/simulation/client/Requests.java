@@ -1,10 +1,10 @@
 package coffer.simulation.client;
 
-import coffer.kms.stage.Reason;
 import coffer.simulation.cluster.SimulatedNode;
 import coffer.simulation.cluster.Time;
 import coffer.simulation.scheduler.Scheduler;
 import coffer.simulation.standin.ClientPort;
+import coffer.stage.Reason;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import java.time.Duration;

@@ -20,7 +20,7 @@ public final class ProcessStatics {
 
   private static final Set<String> FIELDS =
       Set.of(
-          "coffer/kms/rootkey/VitalFile.LOCKS",
+          "coffer/vital/VitalFile.LOCKS",
           "coffer/node/runtime/LockFile.HELD",
           "coffer/node/runtime/dispatch/RequestThreads.OF_SYSTEMS",
           "org/apache/ratis/metrics/MetricRegistries$LazyHolder.GLOBAL",

@@ -1,7 +1,7 @@
 package coffer.simulation.standin;
 
-import coffer.kms.stage.StageFailure;
 import coffer.simulation.scheduler.SimulatedProcess;
+import coffer.stage.StageFailure;
 import java.io.EOFException;
 import java.util.ArrayList;
 import java.util.List;

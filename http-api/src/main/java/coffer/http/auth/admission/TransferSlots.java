@@ -1,6 +1,6 @@
 package coffer.http.auth.admission;
 
-import coffer.kms.stage.Timeouts;
+import coffer.stage.Timeouts;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;

@@ -2,11 +2,11 @@ package coffer.http.auth.oidc;
 
 import coffer.http.error.S3Errors;
 import coffer.iam.IamException;
-import coffer.kms.stage.Reason;
 import coffer.outbound.Call;
 import coffer.outbound.Call.Reply;
 import coffer.outbound.OutboundClient;
 import coffer.policy.Loopback;
+import coffer.stage.Reason;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.net.URI;

@@ -11,7 +11,7 @@ import coffer.iam.operation.Fields;
 import coffer.iam.operation.IamCall;
 import coffer.iam.operation.IamParameters;
 import coffer.kms.ring.KeyRing;
-import coffer.kms.stage.Reason;
+import coffer.stage.Reason;
 import coffer.store.StoreException;
 import coffer.store.event.OperatorTarget;
 import coffer.store.event.Outboxes;

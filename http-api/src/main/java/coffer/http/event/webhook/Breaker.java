@@ -1,6 +1,6 @@
 package coffer.http.event.webhook;
 
-import coffer.kms.stage.Backoff;
+import coffer.stage.Backoff;
 import java.time.Duration;
 
 /**

@@ -1,6 +1,6 @@
 package coffer.http.event.webhook;
 
-import coffer.kms.stage.Reason;
+import coffer.stage.Reason;
 import coffer.store.event.Outboxes;
 import coffer.store.event.Targets;
 import coffer.store.event.Webhook;

@@ -1,7 +1,7 @@
 package coffer.http.event.webhook;
 
 import coffer.http.event.webhook.Window.Line;
-import coffer.kms.stage.Reason;
+import coffer.stage.Reason;
 import coffer.store.event.Entry;
 import coffer.store.event.Outboxes;
 import coffer.store.event.Webhook;

@@ -1,8 +1,8 @@
 package coffer.http.event.webhook;
 
 import coffer.http.error.S3Errors;
-import coffer.kms.stage.Reason;
-import coffer.outbound.Authorities;
+import coffer.stage.Reason;
+import coffer.trust.Authorities;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;

@@ -2,13 +2,13 @@ package coffer.http.event.webhook;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import coffer.outbound.Authorities;
 import coffer.outbound.Call;
 import coffer.outbound.OutboundClient;
 import coffer.store.event.Entry;
 import coffer.store.event.EventMessage;
 import coffer.store.event.TargetSecrets;
 import coffer.store.event.Webhook;
+import coffer.trust.Authorities;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

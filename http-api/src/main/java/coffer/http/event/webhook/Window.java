@@ -1,6 +1,6 @@
 package coffer.http.event.webhook;
 
-import coffer.kms.stage.Backoff;
+import coffer.stage.Backoff;
 import coffer.store.event.Entry;
 import coffer.store.event.OutboxCursor;
 import com.dynatrace.hash4j.hashing.Hasher64;

@@ -6,7 +6,7 @@ import coffer.http.observe.delivery.DeliveredObjects;
 import coffer.http.s3.configuration.InventoryConfiguration;
 import coffer.kms.ring.Bookmarks;
 import coffer.kms.ring.KeyRing;
-import coffer.kms.stage.Reason;
+import coffer.stage.Reason;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.BucketWalk;

@@ -3,7 +3,7 @@ package coffer.http.s3.access;
 import coffer.http.auth.S3Call;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
-import coffer.kms.stage.RequestScope;
+import coffer.stage.RequestScope;
 import coffer.store.accesspoint.AccessPoint;
 import coffer.store.acl.Acl;
 import coffer.store.bucket.Bucket;

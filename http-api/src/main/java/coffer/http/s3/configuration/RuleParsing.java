@@ -3,7 +3,7 @@ package coffer.http.s3.configuration;
 import coffer.http.auth.admission.HeldBuckets;
 import coffer.http.error.S3Exception;
 import coffer.http.wire.DocumentThreads;
-import coffer.kms.stage.RequestScope;
+import coffer.stage.RequestScope;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketDocument;
 import com.google.errorprone.annotations.concurrent.GuardedBy;

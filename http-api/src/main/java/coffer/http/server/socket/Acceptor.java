@@ -1,6 +1,6 @@
 package coffer.http.server.socket;
 
-import coffer.kms.stage.Reason;
+import coffer.stage.Reason;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;

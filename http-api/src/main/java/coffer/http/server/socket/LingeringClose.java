@@ -1,6 +1,6 @@
 package coffer.http.server.socket;
 
-import coffer.kms.stage.Timeouts;
+import coffer.stage.Timeouts;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;

@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.http.fakes.FakeProvider;
 import coffer.iam.IamException;
 import coffer.iam.IamException.Code;
-import coffer.kms.stage.StageFailure;
+import coffer.stage.StageFailure;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletionException;

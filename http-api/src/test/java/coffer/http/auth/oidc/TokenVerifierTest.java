@@ -11,7 +11,7 @@ import coffer.http.fakes.FakeProvider;
 import coffer.iam.IamException;
 import coffer.iam.IamException.Code;
 import coffer.iam.record.IdentityProvider;
-import coffer.kms.stage.StageFailure;
+import coffer.stage.StageFailure;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.security.KeyPair;
 import java.text.ParseException;

@@ -10,7 +10,7 @@ import coffer.http.observe.accesslog.AccessRecord.Connection;
 import coffer.http.observe.accesslog.AccessRecord.Target;
 import coffer.http.server.CompletedExchange;
 import coffer.http.wire.S3Response;
-import coffer.kms.stage.RequestScope;
+import coffer.stage.RequestScope;
 import coffer.store.object.Expiry;
 import java.time.Duration;
 import java.time.Instant;

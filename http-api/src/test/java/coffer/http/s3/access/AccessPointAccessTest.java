@@ -14,7 +14,7 @@ import coffer.http.fakes.InMemoryBuckets;
 import coffer.http.fakes.Samples;
 import coffer.http.s3.access.Access.Need;
 import coffer.http.s3.accesspoint.AccessPoints;
-import coffer.kms.stage.StageFailure;
+import coffer.stage.StageFailure;
 import coffer.store.accesspoint.AccessPoint;
 import coffer.store.accesspoint.Scope;
 import java.time.Clock;

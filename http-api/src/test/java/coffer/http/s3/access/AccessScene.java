@@ -8,7 +8,7 @@ import coffer.http.fakes.FakeKeys;
 import coffer.http.fakes.InMemoryBuckets;
 import coffer.http.fakes.Samples;
 import coffer.http.s3.accesspoint.AccessPoints;
-import coffer.kms.stage.StageFailure;
+import coffer.stage.StageFailure;
 import coffer.store.accesspoint.AccessPoint;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.PublicAccessBlock;

@@ -12,7 +12,7 @@ import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Request.Via;
 import coffer.kms.ring.KeyRing.Write;
 import coffer.kms.ring.MemoryKeyRing;
-import coffer.kms.stage.StageFailure;
+import coffer.stage.StageFailure;
 import coffer.store.accesspoint.AccessPoint;
 import java.util.ArrayList;
 import java.util.List;

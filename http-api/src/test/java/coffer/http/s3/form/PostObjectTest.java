@@ -21,7 +21,7 @@ import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
 import coffer.http.wire.parameter.ParameterTable;
 import coffer.kms.mac.HmacSha256;
-import coffer.kms.stage.StageFailure;
+import coffer.stage.StageFailure;
 import coffer.store.identity.ConfiguredIdentities;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;

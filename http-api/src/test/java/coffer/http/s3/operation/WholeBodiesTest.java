@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.http.auth.Uploading;
 import coffer.http.error.S3Exception;
 import coffer.http.s3.operation.RequestBodiesTest.Form;
-import coffer.kms.stage.StageFailure;
+import coffer.stage.StageFailure;
 import coffer.store.object.Body;
 import java.util.Arrays;
 import java.util.List;

@@ -4,14 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.fixture.Unreachable;
 import coffer.http.error.S3Error;
 import coffer.http.error.S3Exception;
 import coffer.http.fakes.InMemoryBuckets;
 import coffer.http.fakes.Samples;
-import coffer.http.fakes.Unreachable;
 import coffer.http.s3.routing.Route.Kinds;
 import coffer.http.s3.routing.Route.Support;
-import coffer.kms.stage.StageFailure;
+import coffer.stage.StageFailure;
 import coffer.store.object.Objects;
 import coffer.store.object.Uploads;
 import java.time.Clock;

@@ -1,5 +1,6 @@
 package coffer.http.s3.routing;
 
+import coffer.fixture.Unreachable;
 import coffer.http.auth.Authentication;
 import coffer.http.auth.SessionTickets;
 import coffer.http.auth.sigv4.SigV4Verifier;
@@ -8,7 +9,6 @@ import coffer.http.fakes.FakeKeys;
 import coffer.http.fakes.InMemoryBuckets;
 import coffer.http.fakes.InMemorySessions;
 import coffer.http.fakes.Samples;
-import coffer.http.fakes.Unreachable;
 import coffer.http.s3.access.Access;
 import coffer.http.s3.access.Permissions;
 import coffer.http.s3.access.S3Roles;

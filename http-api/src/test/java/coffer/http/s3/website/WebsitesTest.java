@@ -16,7 +16,7 @@ import coffer.http.wire.Headers;
 import coffer.http.wire.RawTarget;
 import coffer.http.wire.S3Request;
 import coffer.http.wire.S3Response;
-import coffer.kms.stage.StageFailure;
+import coffer.stage.StageFailure;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.kms.grant.GrantConstraints;
 import coffer.kms.operation.KmsFixture;
-import coffer.kms.stage.StageFailure;
 import coffer.policy.Principal;
+import coffer.stage.StageFailure;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

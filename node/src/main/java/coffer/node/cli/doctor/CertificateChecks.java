@@ -1,9 +1,9 @@
 package coffer.node.cli.doctor;
 
-import coffer.kms.stage.Reason;
 import coffer.node.peer.tls.AuthorityInfo;
 import coffer.node.peer.tls.OperatorCertificate;
 import coffer.node.peer.tls.TlsException;
+import coffer.stage.Reason;
 import java.time.Instant;
 
 /** The checks of the operator's certificate and key, and of the built-in authority. */

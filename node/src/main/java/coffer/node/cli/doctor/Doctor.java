@@ -1,6 +1,5 @@
 package coffer.node.cli.doctor;
 
-import coffer.kms.stage.Reason;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeConfiguration;
@@ -8,6 +7,7 @@ import coffer.node.config.StartException;
 import coffer.node.folder.mirror.Home;
 import coffer.node.runtime.machine.Machine;
 import coffer.node.storage.drive.KnownDrives;
+import coffer.stage.Reason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

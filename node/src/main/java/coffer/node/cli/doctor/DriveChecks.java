@@ -1,8 +1,8 @@
 package coffer.node.cli.doctor;
 
-import coffer.kms.stage.Reason;
 import coffer.node.cli.doctor.Finding.Level;
 import coffer.node.storage.drive.DriveIdentity;
+import coffer.stage.Reason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

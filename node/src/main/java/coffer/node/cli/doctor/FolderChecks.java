@@ -1,11 +1,9 @@
 package coffer.node.cli.doctor;
 
 import coffer.kms.rootkey.AbsentCredentialException;
-import coffer.kms.rootkey.PrivateFile;
 import coffer.kms.rootkey.RootKeyException;
 import coffer.kms.rootkey.RootKeySource;
 import coffer.kms.rootkey.RootKeys;
-import coffer.kms.stage.Reason;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.StartException;
@@ -17,6 +15,8 @@ import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.peer.tls.TlsException;
 import coffer.node.start.ClusterFolder;
 import coffer.node.storage.drive.DriveStatus;
+import coffer.stage.Reason;
+import coffer.vital.PrivateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package coffer.node.cli.doctor;
 
-import coffer.kms.stage.Reason;
 import coffer.node.config.Exposure;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.StartException;
+import coffer.stage.Reason;
 
 /** The check of who can read a node's status and metrics. */
 final class MonitoringChecks {

@@ -1,10 +1,10 @@
 package coffer.node.cli.doctor;
 
-import coffer.kms.stage.Reason;
 import coffer.node.peer.Member;
 import coffer.node.peer.tls.NodeName;
 import coffer.node.peer.tls.NodeTls;
 import coffer.node.peer.tls.NodeTrust;
+import coffer.stage.Reason;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

@@ -1,7 +1,6 @@
 package coffer.node.cli.folder;
 
 import coffer.kms.rootkey.PassphraseRule;
-import coffer.kms.rootkey.PrivateFile;
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.rootkey.RootKeyCopy;
 import coffer.kms.rootkey.RootKeyException;
@@ -10,11 +9,12 @@ import coffer.kms.rootkey.RootKeySource.KeyFile;
 import coffer.kms.rootkey.RootKeySource.Passphrase;
 import coffer.kms.rootkey.RootKeys;
 import coffer.kms.rootkey.UnreachableKeyException;
-import coffer.kms.stage.Reason;
 import coffer.node.backup.format.Manifest;
 import coffer.node.backup.format.SavedKeys;
 import coffer.node.backup.format.SavedKeys.Entry;
 import coffer.node.config.StartException;
+import coffer.stage.Reason;
+import coffer.vital.PrivateFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

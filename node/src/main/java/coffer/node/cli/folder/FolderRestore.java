@@ -1,6 +1,6 @@
 package coffer.node.cli.folder;
 
-import coffer.kms.durable.DurableFile;
+import coffer.durable.DurableFile;
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.rootkey.RootKeySource;
 import coffer.kms.rootkey.RootKeys;

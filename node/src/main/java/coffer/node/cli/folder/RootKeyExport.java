@@ -1,12 +1,10 @@
 package coffer.node.cli.folder;
 
 import coffer.admin.AdminException;
-import coffer.kms.durable.DurableFile;
-import coffer.kms.rootkey.PrivateFile;
+import coffer.durable.DurableFile;
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.rootkey.RootKeyCopy;
 import coffer.kms.rootkey.RootKeys;
-import coffer.kms.stage.Reason;
 import coffer.node.admin.AdminClient;
 import coffer.node.backup.service.KeyExports;
 import coffer.node.config.DataFolder;
@@ -14,6 +12,8 @@ import coffer.node.config.NodeConfiguration;
 import coffer.node.config.StartException;
 import coffer.node.config.UserPath;
 import coffer.node.peer.FolderSocket;
+import coffer.stage.Reason;
+import coffer.vital.PrivateFile;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.ByteBuffer;

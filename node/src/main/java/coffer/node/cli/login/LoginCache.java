@@ -3,9 +3,9 @@ package coffer.node.cli.login;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import coffer.kms.rootkey.PrivateFile;
 import coffer.node.config.StartException;
 import coffer.store.text.PercentCoding;
+import coffer.vital.PrivateFile;
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;

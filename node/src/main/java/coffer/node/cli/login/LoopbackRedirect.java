@@ -2,8 +2,8 @@ package coffer.node.cli.login;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import coffer.kms.stage.Reason;
 import coffer.node.config.StartException;
+import coffer.stage.Reason;
 import coffer.store.text.PercentCoding;
 import java.io.IOException;
 import java.io.UncheckedIOException;

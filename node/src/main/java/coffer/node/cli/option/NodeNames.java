@@ -2,9 +2,9 @@ package coffer.node.cli.option;
 
 import coffer.admin.AdminException;
 import coffer.admin.AdminNode;
-import coffer.kms.stage.Reason;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.config.StartException;
+import coffer.stage.Reason;
 
 /** The names by which an operator knows a node: all that {@code coffer status} prints of it. */
 public final class NodeNames {

@@ -1,9 +1,9 @@
 package coffer.node.cli.rollout;
 
-import coffer.kms.stage.Reason;
-import coffer.outbound.Authorities;
 import coffer.outbound.Call;
 import coffer.outbound.OutboundClient;
+import coffer.stage.Reason;
+import coffer.trust.Authorities;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package coffer.node.importer.bucket;
 
-import coffer.kms.stage.Reason;
 import coffer.node.config.StartException;
 import coffer.node.importer.report.Report;
+import coffer.stage.Reason;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;

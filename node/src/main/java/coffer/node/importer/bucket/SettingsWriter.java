@@ -1,9 +1,9 @@
 package coffer.node.importer.bucket;
 
-import coffer.kms.stage.Reason;
 import coffer.node.importer.policy.PublicGrants;
 import coffer.node.importer.report.Report;
 import coffer.node.importer.side.SideFailure;
+import coffer.stage.Reason;
 import coffer.store.event.NotificationConfiguration;
 import coffer.store.text.XmlElement;
 import coffer.store.text.XmlWriter;

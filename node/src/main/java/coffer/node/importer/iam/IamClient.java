@@ -1,7 +1,7 @@
 package coffer.node.importer.iam;
 
-import coffer.kms.stage.Backoff;
 import coffer.node.client.RemoteFailure;
+import coffer.stage.Backoff;
 import coffer.store.text.XmlElement;
 import java.time.Duration;
 import java.util.HashMap;

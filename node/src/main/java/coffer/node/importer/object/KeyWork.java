@@ -1,6 +1,5 @@
 package coffer.node.importer.object;
 
-import coffer.kms.stage.Reason;
 import coffer.node.client.copy.CopyHeaders;
 import coffer.node.client.listing.Version;
 import coffer.node.config.StartException;
@@ -13,6 +12,7 @@ import coffer.node.importer.report.Tally;
 import coffer.node.importer.report.Tally.Outcome;
 import coffer.node.importer.side.Listings;
 import coffer.node.importer.side.SideFailure;
+import coffer.stage.Reason;
 import coffer.store.StoreException;
 import java.util.Map;
 import java.util.Optional;

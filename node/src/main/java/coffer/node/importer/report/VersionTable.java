@@ -1,7 +1,7 @@
 package coffer.node.importer.report;
 
-import coffer.kms.stage.Reason;
 import coffer.node.config.StartException;
+import coffer.stage.Reason;
 import coffer.store.text.Csv;
 import java.io.IOException;
 import java.io.Writer;

@@ -1,11 +1,11 @@
 package coffer.node.importer.side;
 
-import coffer.kms.stage.Backoff;
 import coffer.node.client.Answer;
 import coffer.node.client.RemoteFailure;
 import coffer.node.client.SignedClient;
 import coffer.node.client.copy.CopyHeaders;
 import coffer.node.config.StartException;
+import coffer.stage.Backoff;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package coffer.node.importer.side;
 
-import coffer.kms.stage.Reason;
 import coffer.node.client.RemoteFailure;
+import coffer.stage.Reason;
 import java.util.Set;
 
 /** A request that the source or the target refused, or did not answer. */

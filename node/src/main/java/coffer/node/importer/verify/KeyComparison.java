@@ -1,12 +1,12 @@
 package coffer.node.importer.verify;
 
-import coffer.kms.stage.Reason;
 import coffer.node.client.listing.Listing.History;
 import coffer.node.client.listing.Version;
 import coffer.node.importer.report.Tally;
 import coffer.node.importer.report.Tally.Outcome;
 import coffer.node.importer.side.Listings;
 import coffer.node.importer.side.SideFailure;
+import coffer.stage.Reason;
 import coffer.store.object.ImportSource;
 import java.util.ArrayList;
 import java.util.List;

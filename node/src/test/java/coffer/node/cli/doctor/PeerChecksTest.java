@@ -3,7 +3,7 @@ package coffer.node.cli.doctor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.clients.FreePorts;
+import coffer.fixture.FreePorts;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerNode;
 import coffer.node.peer.tls.ClusterAuthority;

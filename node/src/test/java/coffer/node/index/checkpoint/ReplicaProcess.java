@@ -1,6 +1,6 @@
 package coffer.node.index.checkpoint;
 
-import coffer.clients.FreePorts;
+import coffer.fixture.FreePorts;
 import coffer.node.index.log.raft.RatisServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;

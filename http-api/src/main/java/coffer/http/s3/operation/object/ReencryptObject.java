@@ -9,7 +9,7 @@ import coffer.http.s3.header.ObjectKeys;
 import coffer.http.s3.header.VersionIds;
 import coffer.http.s3.operation.S3Operation;
 import coffer.http.wire.S3Response;
-import coffer.kms.stage.RequestScope;
+import coffer.stage.RequestScope;
 import coffer.store.bucket.Bucket;
 import coffer.store.encryption.ObjectEncryption;
 import coffer.store.object.Objects;

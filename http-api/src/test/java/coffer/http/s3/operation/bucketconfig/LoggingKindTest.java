@@ -9,7 +9,7 @@ import coffer.http.error.S3Exception;
 import coffer.http.fakes.InMemoryBuckets;
 import coffer.http.fakes.Samples;
 import coffer.http.s3.configuration.LoggingConfiguration;
-import coffer.kms.stage.StageFailure;
+import coffer.stage.StageFailure;
 import coffer.store.acl.ObjectOwnership;
 import coffer.store.bucket.Bucket;
 import java.nio.charset.StandardCharsets;

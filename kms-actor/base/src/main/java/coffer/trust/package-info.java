@@ -1,0 +1,5 @@
+/** The certificate authorities that a TLS connection trusts. */
+@NullMarked
+package coffer.trust;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package coffer.durable;
+
+import org.jspecify.annotations.NullMarked;

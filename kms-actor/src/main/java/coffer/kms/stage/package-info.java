@@ -1,8 +1,0 @@
-/**
- * Tools for {@link java.util.concurrent.CompletionStage}: timeouts, back-off, failure causes, the
- * request that work belongs to, and where it spends its time.
- */
-@NullMarked
-package coffer.kms.stage;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package coffer.kms.durable;
-
-import org.jspecify.annotations.NullMarked;

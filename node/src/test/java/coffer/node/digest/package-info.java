@@ -1,4 +1,0 @@
-@NullMarked
-package coffer.node.digest;
-
-import org.jspecify.annotations.NullMarked;
