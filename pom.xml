@@ -16,7 +16,7 @@
     </license>
   </licenses>
 
-  <!-- A module uses only modules above it. docs/design/architecture.md says what each owns. -->
+  <!-- A module uses only modules that are listed before it. docs/design/architecture.md says what each owns. -->
   <modules>
     <module>kms-actor/base</module>
     <module>kms-actor/policy</module>

@@ -69,7 +69,7 @@ class Table(unittest.TestCase):
         self.assertEqual([False, True, True], [bool(problem(probe, *end, probe.says)) for end in ((1, "zone2"), (0, "zone2"), (1, "?"))])
 
     def test_other_tests_exist(self):
-        tests = "".join(file.read_text() for file in inventory.CHECKOUT.glob("*/src/test/java/**/*.java"))
+        tests = "".join(file.read_text() for module in inventory.MODULES for file in module.glob("src/test/java/**/*.java"))
         self.assertEqual([], [probe for probe in probes() if isinstance(probe, Elsewhere) and f" {probe.test}(" not in tests])
 
 

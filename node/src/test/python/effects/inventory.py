@@ -9,6 +9,8 @@ from model_walk.walk import matches
 from .table import UPKEEP, Excepted, Proven
 
 CHECKOUT = pathlib.Path(__file__).parents[5]
+# The folders of the product's modules.
+MODULES = [pom.parent for top in ("kms-actor", "http-api", "node") for at in ("", "*/") for pom in (CHECKOUT / top).glob(at + "pom.xml")]
 # What the gateway calls requests that have a table of their own, or no route.
 SERVICES = {"SQS", "KMS", "STS", "CloudTrail", "Admin", "Console", "Health", "None"}
 REPEATED = re.compile(r'(?:\bevery|\.onDemand|\.once|(?:orkers|tasks)(?:\(\))?\s*\.add)\((?:[^";{]*?,)?\s*"([^"]+)"')
@@ -20,7 +22,7 @@ THREAD = re.compile(r"Thread\.of(Virtual|Platform)|new Thread\(|startVirtualThre
 def sources():
     """The texts of the node's classes by PACKAGE/CLASS. Commands are clients, or work on a folder."""
     return {str(file.relative_to(root).with_suffix("")): file.read_text()
-            for root in CHECKOUT.glob("*/src/main/java/coffer") for file in root.rglob("*.java")
+            for root in (module / "src/main/java/coffer" for module in MODULES) for file in root.rglob("*.java")
             if not file.is_relative_to(root / "node/cli") and not file.is_relative_to(root / "node/importer")}
 
 
@@ -82,7 +84,8 @@ def crash_problems(tasks, counted, uncounted, classes):
 def excuse_problems(guards):
     """An exception needs its row in the manual, and a proof its test."""
     rows = column("permissions.md", "Exceptions", 1)
-    tests = "".join(file.read_text() for pattern in ("java/**/*.java", "python/*.py") for file in CHECKOUT.glob("*/src/test/" + pattern))
+    tests = "".join(file.read_text() for module in MODULES for pattern in ("java/**/*.java", "python/*.py")
+                    for file in module.glob("src/test/" + pattern))
     return ([f"The manual has no exception {guard.row}." for guard in guards
              if isinstance(guard, Excepted) and not any(row.startswith(guard.row) for row in rows)]
             + [f"There is no test {guard.test}." for guard in guards if isinstance(guard, Proven) and f" {guard.test}(" not in tests])

@@ -9,6 +9,7 @@ import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
+import coffer.store.bucket.Buckets;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -90,7 +91,7 @@ final class BucketLists {
   /** One page of the buckets of all accounts; fails unless every group answers. */
   static CompletionStage<List<Bucket>> all(
       IndexCalls calls, BucketGroups groups, String after, int limit) {
-    var call = new IndexCall.ListBuckets(IndexCall.ListBuckets.ANY_ACCOUNT, after, limit);
+    var call = new IndexCall.ListBuckets(Buckets.ANY_ACCOUNT, after, limit);
     return merged(
         Stream.of(BucketKind.values())
             .flatMap(kind -> groups.of(kind).stream())

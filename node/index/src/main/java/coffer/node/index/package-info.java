@@ -18,7 +18,7 @@
  *       record
  * </pre>
  *
- * The rest of the node uses only this package and {@code record}.
+ * Of these, other modules use only this package and {@code record}.
  */
 @NullMarked
 package coffer.node.index;

@@ -18,7 +18,6 @@ import coffer.node.peer.Member;
 import coffer.node.peer.level.Sighting;
 import coffer.node.peer.placement.PlacedBlob;
 import coffer.store.bucket.Bucket;
-import coffer.store.bucket.Buckets;
 import coffer.store.checksum.Checksum;
 import coffer.store.event.Origin;
 import coffer.store.lock.LockChange;
@@ -364,8 +363,6 @@ public sealed interface IndexCall {
    */
   record ListBuckets(String account, String after, int limit, Optional<Boolean> outlines)
       implements Read {
-    /** In place of an account. */
-    public static final String ANY_ACCOUNT = Buckets.ANY_ACCOUNT;
 
     /** Asks for outlines. */
     public ListBuckets(String account, String after, int limit) {

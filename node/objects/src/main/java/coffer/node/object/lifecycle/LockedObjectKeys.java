@@ -2,12 +2,12 @@ package coffer.node.object.lifecycle;
 
 import coffer.kms.key.KeyHolds;
 import coffer.node.index.ObjectIndex;
-import coffer.node.index.call.IndexCall;
 import coffer.node.peer.placement.BucketHome;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.BucketKind;
+import coffer.store.bucket.Buckets;
 import coffer.store.encryption.PartKeys;
 import coffer.store.lock.ObjectLock;
 import coffer.store.lock.ObjectLockConfiguration;
@@ -89,8 +89,7 @@ public final class LockedObjectKeys implements KeyHolds {
 
   private CompletionStage<Optional<Hold>> inBucketsAfter(String name, Set<String> keyArns) {
     return index
-        .listBucketsCompletely(
-            BucketKind.GENERAL_PURPOSE, IndexCall.ListBuckets.ANY_ACCOUNT, name, PAGE)
+        .listBucketsCompletely(BucketKind.GENERAL_PURPOSE, Buckets.ANY_ACCOUNT, name, PAGE)
         .thenComposeAsync(
             page -> {
               var locking = page.stream().filter(ObjectLockConfiguration::isOn).toList();
