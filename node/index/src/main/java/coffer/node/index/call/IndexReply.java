@@ -57,6 +57,7 @@ public sealed interface IndexReply {
   /**
    * @param sealed as in {@link coffer.node.index.record.Completion}
    */
+  @SuppressWarnings("AvoidCommonTypeNames") // nodes send this name to each other
   record Info(ObjectInfo info, Optional<SealedCompletion> sealed) implements IndexReply {
     public Info(ObjectInfo info) {
       this(info, Optional.empty());
