@@ -177,6 +177,17 @@ final class DependenciesTest {
   }
 
   @Test
+  void onlyNodeUsesDatabaseAndRaft() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage("coffer.node..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage("org.rocksdb..", "org.apache.ratis..")
+        .check(CLASSES);
+  }
+
+  @Test
   void onlyReplicatedLogUsesRatis() {
     noClasses()
         .that()

@@ -1,6 +1,7 @@
 package coffer.house;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.stage.Reason;
@@ -21,6 +22,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -39,15 +41,21 @@ final class FailureMessagesTest {
   void noFailureBecomesTextByItsToString() throws IOException {
     var found = new ArrayList<String>();
     var classes = new ArrayList<byte[]>();
+    var modules = new HashSet<Path>();
     for (var entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
       if (PRODUCT.matcher(entry).find()) {
         classes.addAll(classFiles(Path.of(entry)));
+        modules.add(Path.of(entry).getParent().getParent().toRealPath());
       }
     }
     classes.forEach(bytes -> found.addAll(conversions(bytes)));
     found.removeIf(place -> place.startsWith(Reason.class.getName() + ":"));
 
-    assertTrue(classes.size() >= Checkout.OWN.productSources().size(), "a module is missing");
+    assertFalse(classes.isEmpty());
+    for (var source : Checkout.OWN.productSources()) {
+      var module = Checkout.OWN.name(source).split("/src/main/", 2)[0];
+      assertTrue(modules.contains(Checkout.OWN.root().resolve(module).toRealPath()), module);
+    }
     assertEquals(List.of(), found, "use Reason.of");
   }
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class ProductCommandTest {
-  /** The checkout that contains {@code deploy/verify/rig}, where tests run. */
+  /** The checkout that contains {@code deploy/lab}, where tests run. */
   private static final Path CHECKOUT = Path.of("../..").toAbsolutePath().normalize();
 
   @Test

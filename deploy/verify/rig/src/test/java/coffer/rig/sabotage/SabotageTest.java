@@ -22,10 +22,16 @@ final class SabotageTest {
   @EnumSource(Sabotage.class)
   void fitsTheProduct(Sabotage bug) throws IOException {
     var classes = new ArrayList<URL>();
+    for (var top : new String[] {"node", "http-api", "kms-actor"}) {
+      try (var folders =
+          Files.find(ROOT.resolve(top), 3, (path, _) -> path.endsWith("target/classes"))) {
+        for (var folder : folders.toList()) {
+          classes.add(folder.toUri().toURL());
+        }
+      }
+    }
     assumeTrue(Files.isDirectory(ROOT.resolve("node/target/lib")), "no node is built");
-    try (var jars =
-        Files.newDirectoryStream(
-            ROOT.resolve("node/target/lib"), "{coffer-*,http-api-*,kms-actor-*,ratis-*}.jar")) {
+    try (var jars = Files.newDirectoryStream(ROOT.resolve("node/target/lib"), "ratis-*.jar")) {
       for (var jar : jars) {
         classes.add(jar.toUri().toURL());
       }
