@@ -1,6 +1,8 @@
 package coffer.clients;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.fixture.FreePorts;
@@ -11,6 +13,9 @@ import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.DataFolder;
 import coffer.node.peer.HttpPeerCalls;
 import coffer.node.peer.Member;
+import coffer.node.peer.PeerException;
+import coffer.node.peer.PeerPath;
+import coffer.node.peer.PeerRefusal;
 import coffer.node.peer.ReleasedMessages;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.peer.tls.NodeName;
@@ -26,6 +31,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLContext;
@@ -158,14 +164,27 @@ final class NodeChangesIT {
         var blob = new byte[16];
         blob[0] = 1;
         assertEquals(Integer.BYTES, call(calls, to, "/chunks/held", blob).length);
-        try (var rows = calls.open(to, "/snapshot/region", Duration.ofSeconds(10))) {
+        try (var rows = calls.open(to, "/snapshot/region", new byte[0], Duration.ofSeconds(10))) {
           assertTrue(rows.read() >= 0);
         }
+        assertEveryPathIsServed(calls, to);
       }
     }
   }
 
   private static byte[] call(HttpPeerCalls calls, Member to, String path, byte[] body) {
     return calls.call(to, path, body, Duration.ofSeconds(10)).toCompletableFuture().join();
+  }
+
+  /** Calls without a request either only read, or are refused as malformed. */
+  private static void assertEveryPathIsServed(HttpPeerCalls calls, Member to) {
+    for (var path : PeerPath.values()) {
+      try {
+        call(calls, to, path.text(), new byte[0]);
+      } catch (CompletionException failed) {
+        var refused = assertInstanceOf(PeerException.Refused.class, failed.getCause(), path.name());
+        assertNotEquals(PeerRefusal.STARTING, refused.refusal(), path.name());
+      }
+    }
   }
 }

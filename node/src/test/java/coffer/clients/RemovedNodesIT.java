@@ -15,7 +15,6 @@ import coffer.node.peer.AddressBook;
 import coffer.node.peer.HttpPeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
-import coffer.node.peer.PeerServer;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.peer.tls.NodeName;
 import coffer.node.peer.tls.NodeTls;
@@ -159,11 +158,15 @@ final class RemovedNodesIT {
       var name = new NodeName(folder.clusterId(), self.zone(), self.nodeId());
       try (var calls = new HttpPeerCalls(new NodeTls(authority, name, List.of(self.host())))) {
         for (var path :
-            List.of("/status", "/index/region", "/chunks/held", "/snapshot/region", "/admin")) {
+            List.of("/status", "/index/region", "/chunks/held", "/snapshot/region", "/admin/v1")) {
           var refusal =
               assertThrows(
-                  PeerException.class, () -> calls.open(called, path, Duration.ofSeconds(20)));
-          assertTrue(PeerServer.saysNotAMember(refusal), path + ": " + refusal);
+                  PeerException.class,
+                  () -> calls.open(called, path, new byte[0], Duration.ofSeconds(20)));
+          assertTrue(
+              refusal instanceof PeerException.NotAdmitted
+                  && refusal.getMessage().contains("not a member"),
+              path + ": " + refusal);
         }
         var rejoin = Announcement.send(calls, self, folder.peers(), Duration.ofSeconds(1));
         assertThrows(CompletionException.class, rejoin.toCompletableFuture()::join);

@@ -13,6 +13,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.house.FloorPlan.Use;
 import coffer.http.s3.configuration.InventoryConfiguration;
 import coffer.http.s3.configuration.RuleParsing;
+import coffer.node.peer.PeerCalls;
+import coffer.node.peer.PeerHandler;
+import coffer.node.peer.UnauthenticatedCall;
 import coffer.policy.ParsedDocuments;
 import coffer.stage.StageFailure;
 import coffer.store.Failure;
@@ -24,6 +27,7 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
+import com.tngtech.archunit.core.domain.properties.HasName;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
@@ -220,6 +224,29 @@ final class DependenciesTest {
         .should()
         .dependOnClassesThat()
         .resideInAPackage("io.netty..")
+        .check(CLASSES);
+  }
+
+  @Test
+  void onlyChunksGoAroundTheRoutes() {
+    var outsideTheTransport =
+        noClasses()
+            .that()
+            .resideOutsideOfPackages("coffer.node.peer", "coffer.node.peer.route")
+            .and()
+            .haveNameNotMatching(".*\\.Chunk(Calls|Handler)");
+    outsideTheTransport
+        .should()
+        .accessTargetWhere(
+            JavaAccess.Predicates.targetOwner(
+                    JavaClass.Predicates.assignableTo(PeerCalls.class)
+                        .or(JavaClass.Predicates.assignableTo(UnauthenticatedCall.class)))
+                .and(
+                    JavaAccess.Predicates.target(
+                        HasName.Predicates.nameMatching("call|stream|open|post"))))
+        .orShould()
+        .dependOnClassesThat()
+        .belongToAnyOf(PeerHandler.Answer.class, PeerHandler.Call.class)
         .check(CLASSES);
   }
 

@@ -52,10 +52,9 @@ final class ThreadsTest {
           "AdminSocket BackupService PeerChannel IncomingStream",
           "a blocking answer to one request or call",
           """
-          AdminApi JobCalls SqsEndpoint ForwardedMessages Webhooks SiteTrial BlobRead Feeds
-          TraceRoutes Greetings JoinServer CapacityCalls RecoveryHandler IndexNode
-          RotationMember OwnShare PeerSurvey GroupHistories MembershipChanges Rewrapping ReencryptObject
-          VacantPartitions ListHandler GroupBlobLists\
+          AdminApi JobCalls SqsEndpoint PeerRoute Webhooks SiteTrial BlobRead Feeds TraceRoutes
+          JoinServer RecoveryHandler IndexNode OwnShare PeerSurvey GroupHistories MembershipChanges
+          Rewrapping ReencryptObject VacantPartitions ListHandler GroupBlobLists\
           """,
           "the parts of one run or transfer, side by side",
           """

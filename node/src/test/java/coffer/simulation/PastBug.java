@@ -18,7 +18,7 @@ enum PastBug {
   REMOVED_NODES_LOSE_WRITES(
       List.of(Fault.NEW_MACHINES),
       returning("peer.Rosters#excludes", false),
-      returning("index.call.MemberCallers#isJoin", true),
+      returning("index.call.IndexHandler#isJoin", true),
       skipping("cluster.recover.FenceWatch#ask")),
 
   /** Two shards that changes of the layout had left on one drive stayed there until a restart. */

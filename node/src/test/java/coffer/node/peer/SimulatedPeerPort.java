@@ -107,8 +107,7 @@ public final class SimulatedPeerPort {
   static void connect(PeerConnection self, NodeTls tls, Member to) throws IOException {
     Client.of(self).caller = Optional.of(tls.name());
     if (!Client.of(self).connect(to.host(), to.port(), CONNECT_MILLIS).node().equals(to.nodeId())) {
-      throw new PeerException(
-          PeerException.Kind.UNREACHED, 0, "the address belongs to another node");
+      throw new PeerException.Unreached("the address belongs to another node");
     }
   }
 
@@ -176,7 +175,8 @@ public final class SimulatedPeerPort {
       client.connection.send(new Request(own.map(NodeTls::name), path, body.clone()));
       var head = client.readHead();
       if (head.status() != 200) {
-        throw new PeerException(PeerException.Kind.REFUSED, head.status(), "refused");
+        var text = new String(client.readNBytes((int) head.length()), StandardCharsets.UTF_8);
+        throw PeerException.ofResponse(head.status(), text);
       }
       return client.readNBytes((int) head.length());
     }
@@ -235,7 +235,8 @@ public final class SimulatedPeerPort {
                   bytes.clone());
               accepted.sent().accept(bytes);
             }
-            case Answer.Refused(int status, var message) -> refuse(connection, status, message);
+            case Answer.Refused(var refusal, var detail) ->
+                refuse(connection, refusal.status(), refusal.text(detail));
             case Answer.Streamed(var writer) -> stream(connection, writer);
           }
         } catch (RuntimeException failed) {

@@ -4,7 +4,6 @@ import coffer.node.index.call.IndexCall;
 import coffer.node.index.call.IndexCalls;
 import coffer.node.index.call.IndexClient;
 import coffer.node.index.call.IndexHandler;
-import coffer.node.index.call.MemberCallers;
 import coffer.node.index.call.SpreadReadHandler;
 import coffer.node.index.call.SpreadReads;
 import coffer.node.index.call.UncommittedBlobs;
@@ -12,7 +11,6 @@ import coffer.node.index.checkpoint.Installation;
 import coffer.node.index.checkpoint.Transfers;
 import coffer.node.index.database.IndexRows;
 import coffer.node.index.database.RowScrubber;
-import coffer.node.index.database.SnapshotHandler;
 import coffer.node.index.group.IndexGroup;
 import coffer.node.index.history.GroupHistories;
 import coffer.node.index.layout.ReplicatedView;
@@ -23,7 +21,7 @@ import coffer.node.index.log.raft.RatisServer;
 import coffer.node.peer.DispatchedPeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
-import coffer.node.peer.PeerHandler;
+import coffer.node.peer.Responder;
 import coffer.node.peer.level.LevelCalls;
 import coffer.node.peer.level.LevelKeeper;
 import coffer.node.peer.level.Sighting;
@@ -35,6 +33,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,9 +50,6 @@ import org.jspecify.annotations.Nullable;
 final class ClusterCalls {
   private static final Duration SCRUB_PAUSE =
       Duration.ofMillis(Long.getLong("coffer.index.scrub.ms", 600_000));
-  private static final Duration TERM_TIMEOUT = Duration.ofMillis(400);
-
-  private static final byte[] NOTHING = {};
 
   private final IndexNode.Cluster settings;
   private final ReplicatedMembers members;
@@ -167,7 +163,6 @@ final class ClusterCalls {
   private IndexCalls spread(IndexClient made) {
     var group = GroupDirectory.OBJECTS;
     return new SpreadReads(
-        group,
         made,
         () ->
             members.groups().holders(group, members.all()).stream()
@@ -192,18 +187,16 @@ final class ClusterCalls {
     return blob.isRedundant(view.map().members(), settings.addresses().rosters()::excludes);
   }
 
-  /** The handlers of other nodes' calls, by path prefix. */
-  Map<String, PeerHandler> handlers(Map<String, IndexGroup> own, Map<String, ReplicatedLog> logs) {
+  /** The answers to other nodes' calls. */
+  List<Responder> responders(Map<String, IndexGroup> own, Map<String, ReplicatedLog> logs) {
     var made = Objects.requireNonNull(client);
-    var index =
-        new SpreadReadHandler(
-            GroupDirectory.OBJECTS,
-            read -> made.readFollowing(GroupDirectory.OBJECTS, read),
-            new IndexHandler(own, this::byRaftPeer));
-    return Map.of(
-        IndexClient.PATH, new MemberCallers(members::lists, index),
-        TermHandler.PATH, new TermHandler(logs),
-        SnapshotHandler.PATH, transfers);
+    var all = new ArrayList<>(new IndexHandler(own, this::byRaftPeer, members::lists).responders());
+    all.add(
+        new SpreadReadHandler(read -> made.readFollowing(GroupDirectory.OBJECTS, read))
+            .responder());
+    all.add(TermCalls.responder(logs));
+    all.addAll(transfers.responders());
+    return all;
   }
 
   /** Another node, by the Raft peer id of its replicas. */
@@ -254,16 +247,14 @@ final class ClusterCalls {
     return byId.values().stream().filter(this::isOther).toList();
   }
 
-  /** The term of another node's replica; see {@link TermHandler}. */
+  /** The term of another node's replica. */
   CompletionStage<Long> termOf(String group, String voter) {
     var member = byRaftPeer(voter);
     if (member.isEmpty()) {
       return CompletableFuture.failedFuture(
           new IllegalStateException("no known node has the voter"));
     }
-    return calls
-        .call(member.get(), TermHandler.PATH + group, NOTHING, TERM_TIMEOUT)
-        .thenApply(answer -> TermHandler.decode(answer, voter));
+    return TermCalls.ask(calls, member.get(), group, voter);
   }
 
   /** Starts the background work: the scrubs of the rows, and the {@link LevelKeeper}. */

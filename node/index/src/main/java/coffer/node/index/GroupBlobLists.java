@@ -1,6 +1,6 @@
 package coffer.node.index;
 
-import coffer.node.peer.PeerHandler;
+import coffer.node.peer.Responder;
 import coffer.node.peer.partition.BlobList;
 import coffer.node.peer.partition.DirectoryBlobList;
 import coffer.node.peer.partition.MergedBlobList;
@@ -106,16 +106,17 @@ public final class GroupBlobLists {
         group, purpose, index.view(), index.peers(), SteadyClock.from(Clock.systemUTC()));
   }
 
-  /** The answers to nodes without a replica, for {@link ListHandler#PATH}. */
-  public static PeerHandler handler(IndexNode index) {
+  /** The answers to nodes without a replica. */
+  public static List<Responder> responders(IndexNode index) {
     var groups = GroupRows.of(index);
     return new ListHandler(
-        name ->
-            groups.stream()
-                .filter(rows -> rows.group().equals(name))
-                // Without a layout, the replica keeps up the digests of its own share instead.
-                .filter(rows -> index.view().map().layout(rows.scope()).isPresent())
-                .findFirst()
-                .map(rows -> new GroupBlobList(rows, () -> index.caughtUp(name))));
+            name ->
+                groups.stream()
+                    .filter(rows -> rows.group().equals(name))
+                    // Without a layout, the replica keeps up the digests of its own share instead.
+                    .filter(rows -> index.view().map().layout(rows.scope()).isPresent())
+                    .findFirst()
+                    .map(rows -> new GroupBlobList(rows, () -> index.caughtUp(name))))
+        .responders();
   }
 }

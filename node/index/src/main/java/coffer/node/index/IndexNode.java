@@ -28,7 +28,7 @@ import coffer.node.peer.AddressBook;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
-import coffer.node.peer.PeerHandler;
+import coffer.node.peer.Responder;
 import coffer.node.peer.level.ClusterLevel;
 import coffer.node.peer.placement.ChosenGroups;
 import coffer.node.peer.placement.GroupDirectory;
@@ -524,9 +524,9 @@ public final class IndexNode implements AutoCloseable {
     return rows.values().stream().mapToLong(of -> of.applied().index()).sum();
   }
 
-  /** Handlers of requests from other nodes, by path prefix; empty for a standalone node. */
-  public Map<String, PeerHandler> handlers() {
-    return cluster.map(others -> others.handlers(groups, logs())).orElseGet(Map::of);
+  /** The answers to other nodes' calls; none for a standalone node. */
+  public List<Responder> responders() {
+    return cluster.map(others -> others.responders(groups, logs())).orElseGet(List::of);
   }
 
   /** The groups that take their rows from another node now. Never blocks. */

@@ -14,10 +14,9 @@ import coffer.node.index.log.VoterTerm;
 import coffer.node.peer.FakePeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
-import coffer.node.peer.PeerException.Kind;
 import coffer.node.peer.PeerHandler.Answer;
-import coffer.node.peer.PeerHandler.Call;
-import coffer.node.peer.tls.NodeName;
+import coffer.node.peer.Responder;
+import coffer.node.peer.Responders;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -116,7 +115,7 @@ public final class FakeCluster implements AutoCloseable {
     private volatile boolean diskFailed;
     public final IndexRows rows;
     public final IndexGroup group;
-    public final IndexHandler handler;
+    public final List<Responder> responders;
     public final IndexClient client;
     private final int number;
 
@@ -138,7 +137,7 @@ public final class FakeCluster implements AutoCloseable {
               false,
               new KeyStates(new MemoryKeyRing()));
       var groups = Map.of("region", group);
-      handler = new IndexHandler(groups, FakeCluster.this::byRaftPeer);
+      responders = new IndexHandler(groups, FakeCluster.this::byRaftPeer, _ -> true).responders();
       client =
           new IndexClient(
               new IndexClient.Parts(
@@ -282,14 +281,11 @@ public final class FakeCluster implements AutoCloseable {
       synchronized (FakeCluster.this) {
         sent++;
         if (unreachable.contains(number(to))) {
-          return CompletableFuture.failedFuture(new PeerException(Kind.UNREACHED, 0, "down"));
+          return CompletableFuture.failedFuture(new PeerException.Unreached("down"));
         }
       }
-      var caller = new NodeName("cluster", "zone1-az1", "node" + number);
-      return nodes
-          .get(number(to))
-          .handler
-          .handle(new Call(caller, path.substring("/index/".length()), body))
+      var caller = Responders.caller("node" + number);
+      return Responders.handle(nodes.get(number(to)).responders, caller, path, body)
           .thenCombine(
               number(to) == 0 ? firstNodeAnswers : CompletableFuture.<Void>completedFuture(null),
               (answer, _) -> answer(answer))
@@ -298,7 +294,7 @@ public final class FakeCluster implements AutoCloseable {
           .thenApply(
               answer ->
                   Optional.ofNullable(answer)
-                      .orElseThrow(() -> new PeerException(Kind.UNKNOWN, 0, "too late")));
+                      .orElseThrow(() -> new PeerException.Unanswered("too late")));
     }
 
     private byte[] answer(Answer answer) {
@@ -307,12 +303,11 @@ public final class FakeCluster implements AutoCloseable {
           case Answer.Whole(var body) -> {
             if (answersToLose > 0) {
               answersToLose--;
-              throw new PeerException(Kind.UNKNOWN, 0, "no answer");
+              throw new PeerException.Unanswered("no answer");
             }
             yield body;
           }
-          case Answer.Refused(var status, var message) ->
-              throw new PeerException(Kind.REFUSED, status, message);
+          case Answer.Refused(var status, var message) -> throw PeerException.of(status, message);
           case Answer.Streamed streamed -> throw new UnsupportedOperationException();
         };
       }

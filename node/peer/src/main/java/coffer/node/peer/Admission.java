@@ -28,7 +28,11 @@ sealed interface Admission {
       implements Admission {}
 
   /** The body will be discarded. */
-  record Turned(HttpResponseStatus status, String message, boolean lasting) implements Admission {}
+  record Turned(HttpResponseStatus status, String message, boolean lasting) implements Admission {
+    Turned(PeerRefusal refusal, String detail, boolean lasting) {
+      this(HttpResponseStatus.valueOf(refusal.status()), refusal.text(detail), lasting);
+    }
+  }
 
   /** The handler of a body; must not block. */
   @FunctionalInterface

@@ -57,8 +57,9 @@ public final class DispatchedPeerCalls implements PeerCalls {
   }
 
   @Override
-  public InputStream open(Member to, String path, Duration timeout) throws IOException {
-    return calls.open(to, path, timeout);
+  public InputStream open(Member to, String path, byte[] body, Duration timeout)
+      throws IOException {
+    return calls.open(to, path, body, timeout);
   }
 
   @Override

@@ -137,7 +137,7 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
             answer.complete(answered);
           } catch (PeerException failed) {
             // A node that is down refuses at once, and must not look fast for it.
-            if (failed.kind() == PeerException.Kind.UNKNOWN) {
+            if (failed instanceof PeerException.Unanswered) {
               link.ended(traffic, begun);
             }
             answer.completeExceptionally(failed);
@@ -156,11 +156,6 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
    *
    * @throws PeerException when there is no answer in time, or a refusal
    */
-  @Override
-  public InputStream open(Member to, String path, Duration timeout) {
-    return open(to, path, new byte[0], timeout);
-  }
-
   @Override
   public InputStream open(Member to, String path, byte[] body, Duration timeout) {
     requirePath(path);
@@ -182,7 +177,7 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
         gate.outdated().test(to.nodeId())
             ? " last ran a release that is too old for this cluster"
             : " is not a member of the cluster";
-    return new PeerException(PeerException.Kind.UNREACHED, 0, "node " + to.nodeId() + why);
+    return new PeerException.Unreached("node " + to.nodeId() + why);
   }
 
   private PeerLink link(Member to) {
@@ -205,7 +200,12 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
     if (link.pool(Traffic.STATUS).handshakes() < PROBE_HANDSHAKES_MAX) {
       var _ =
           start(
-              link, new AtomicReference<>(), Traffic.PING, new byte[0], PROBE_TIMEOUT, byte[]::new);
+              link,
+              new AtomicReference<>(),
+              PeerPath.PING.text(),
+              new byte[0],
+              PROBE_TIMEOUT,
+              byte[]::new);
     }
   }
 

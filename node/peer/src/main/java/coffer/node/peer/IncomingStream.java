@@ -134,8 +134,8 @@ final class IncomingStream {
         send(tls, 200, fields(call, timed), body);
         call.sent().accept(body);
       }
-      case Answer.Refused(int status, var message) ->
-          refuse(tls, status, fields(call, timed), message);
+      case Answer.Refused(var refusal, var detail) ->
+          refuse(tls, refusal.status(), fields(call, timed), refusal.text(detail));
       case Answer.Streamed _ -> throw new IllegalStateException("an answer without a length");
     }
   }

@@ -24,6 +24,12 @@ public interface Members {
   /** All nodes, including this one, sorted by id. */
   List<Member> all();
 
+  /** All nodes but this one, sorted by id. */
+  default List<Member> others() {
+    var self = self().nodeId();
+    return all().stream().filter(member -> !member.nodeId().equals(self)).toList();
+  }
+
   default List<Member> ofZone(String zone) {
     return all().stream().filter(member -> member.zone().equals(zone)).toList();
   }

@@ -32,12 +32,7 @@ final class PeerAnswers {
 
   /** For a call that was not carried out. */
   static FullHttpResponse refused(Admission.Turned away) {
-    return refused(away.status(), away.message());
-  }
-
-  /** For a call that was not carried out. */
-  static FullHttpResponse refused(HttpResponseStatus status, String message) {
-    var answer = of(status, reason(message));
+    var answer = of(away.status(), reason(away.message()));
     answer.headers().set(AnswerHead.REFUSED, "1");
     return answer;
   }

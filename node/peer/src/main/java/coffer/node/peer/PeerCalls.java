@@ -9,8 +9,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
 
 /**
- * The client interface for calls to other nodes, by HTTP/1.1 over mutual TLS. Stages fail with
- * {@link PeerException}, and complete on threads that must not be blocked.
+ * The transport of calls to other nodes: bytes by HTTP/1.1 over mutual TLS. Callers pass it to a
+ * route, and only chunks use it directly. Stages fail with {@link PeerException}, and complete on
+ * threads that must not be blocked.
  */
 public interface PeerCalls {
 
@@ -30,12 +31,12 @@ public interface PeerCalls {
 
         @Override
         public CompletionStage<byte[]> call(Member to, String path, byte[] body, Duration timeout) {
-          return CompletableFuture.failedFuture(
-              new PeerException(PeerException.Kind.UNREACHED, 0, ALONE));
+          return CompletableFuture.failedFuture(new PeerException.Unreached(ALONE));
         }
 
         @Override
-        public InputStream open(Member to, String path, Duration timeout) throws IOException {
+        public InputStream open(Member to, String path, byte[] body, Duration timeout)
+            throws IOException {
           throw new IOException(ALONE);
         }
 
@@ -79,15 +80,9 @@ public interface PeerCalls {
    * Calls a node for an answer of any length. Blocks until the answer begins.
    *
    * @param timeout until the answer begins, and for each later wait for data
-   * @throws java.io.IOException also while reading, when the answer is truncated
+   * @throws IOException also while reading, when the answer is truncated
    */
-  InputStream open(Member to, String path, Duration timeout) throws java.io.IOException;
-
-  /** As {@link #open(Member, String, Duration)}, for a call with a body. */
-  default InputStream open(Member to, String path, byte[] body, Duration timeout)
-      throws IOException {
-    throw new IOException("these calls have no body");
-  }
+  InputStream open(Member to, String path, byte[] body, Duration timeout) throws IOException;
 
   /**
    * False once the node has refused a connection, or has answered nothing for two seconds, and

@@ -216,15 +216,10 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
     var decided = calls.admit(head, known, from);
     if (decided instanceof Accepted taken) {
       if (length < 0 || length > taken.bytesMax()) {
-        return new Turned(HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE, "", false);
+        return new Turned(PeerRefusal.TOO_LARGE, "", false);
       }
       if (!calls.reserve(traffic, length)) {
-        // To the writer of a chunk 503 means that the piece is lost, and 429 that it should wait.
-        var busy =
-            traffic == Traffic.CHUNKS
-                ? HttpResponseStatus.TOO_MANY_REQUESTS
-                : HttpResponseStatus.SERVICE_UNAVAILABLE;
-        return new Turned(busy, "too many calls at once", taken.lasting());
+        return new Turned(PeerRefusal.BUSY, "too many calls at once", taken.lasting());
       }
     }
     return decided;
@@ -287,8 +282,8 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
       switch (answer) {
         case null -> throw new IllegalStateException("no answer", failure);
         case Answer.Whole(var bytes) -> send(context, bytes);
-        case Answer.Refused(var status, var message) ->
-            send(context, PeerAnswers.refused(HttpResponseStatus.valueOf(status), message));
+        case Answer.Refused(var refusal, var detail) ->
+            send(context, PeerAnswers.refused(new Turned(refusal, detail, lasting)));
         case Answer.Streamed(var writer) -> stream(context, writer);
       }
     } catch (RuntimeException failed) {

@@ -1,6 +1,5 @@
 package coffer.node.peer;
 
-import coffer.node.peer.PeerException.Kind;
 import coffer.node.peer.tls.NativeEngine;
 import coffer.node.peer.tls.NodeTls;
 import java.io.IOException;
@@ -66,8 +65,7 @@ final class PeerConnection {
     var name = NodeTls.peer(engine.getSession());
     if (name.filter(found -> found.node().equals(to.nodeId()) && found.zone().equals(to.zone()))
         .isEmpty()) {
-      throw new PeerException(
-          Kind.UNREACHED, 0, "the address belongs to another node than " + to.nodeId());
+      throw new PeerException.Unreached("the address belongs to another node than " + to.nodeId());
     }
   }
 

@@ -1,6 +1,5 @@
 package coffer.node.peer;
 
-import coffer.node.peer.PeerException.Kind;
 import coffer.node.peer.tls.NodeTls;
 import coffer.stage.Reason;
 import coffer.stage.RequestScope;
@@ -165,7 +164,7 @@ final class PeerExchange {
         over = true;
         liveness.answered();
         leave(taken.connection(), true);
-        throw late(Kind.UNREACHED);
+        throw late(false);
       }
       outlasting = false;
     }
@@ -218,7 +217,7 @@ final class PeerExchange {
       return head;
     }
     if (!head.refused()) {
-      throw new PeerException(Kind.UNKNOWN, 0, "the node answered " + head.status());
+      throw new PeerException.Unanswered("the node answered " + head.status());
     }
     if (head.length() < 0 || head.length() > MESSAGE_BYTES_MAX) {
       throw new IOException("the refusal is too long");
@@ -226,11 +225,7 @@ final class PeerExchange {
     var message =
         new String(answering.readBody(new byte[(int) head.length()]), StandardCharsets.UTF_8);
     end(answering, head.lasting());
-    if (message.equals(PeerGate.NOT_A_MEMBER) || message.equals(PeerGate.OUTDATED)) {
-      // No handler has seen the call, so it may be repeated.
-      throw new PeerException(Kind.UNREACHED, head.status(), message);
-    }
-    throw new PeerException(Kind.REFUSED, head.status(), message);
+    throw PeerException.ofResponse(head.status(), message);
   }
 
   private void proceed() throws IOException {
@@ -283,9 +278,9 @@ final class PeerExchange {
       return known;
     }
     if (late && cause instanceof SSLException) {
-      return late(mayHaveArrived ? Kind.UNKNOWN : Kind.UNREACHED);
+      return late(mayHaveArrived);
     }
-    return mayHaveArrived ? unknown(cause) : new PeerException(Kind.UNREACHED, 0, describe(cause));
+    return mayHaveArrived ? unknown(cause) : new PeerException.Unreached(describe(cause));
   }
 
   /** A busy node may drop a connection, even in the handshake, but its machine refuses none. */
@@ -306,7 +301,7 @@ final class PeerExchange {
   }
 
   private PeerException unknown(Exception cause) {
-    return new PeerException(Kind.UNKNOWN, 0, describe(cause));
+    return new PeerException.Unanswered(describe(cause));
   }
 
   private String describe(Exception cause) {
@@ -328,7 +323,7 @@ final class PeerExchange {
 
   /** Aborts the call unless it is over; returns the resulting failure. */
   Optional<PeerException> expire() {
-    Kind kind;
+    boolean mayHaveArrived;
     synchronized (this) {
       if (over || expired) {
         return Optional.empty();
@@ -337,12 +332,15 @@ final class PeerExchange {
       if (!outlasting) {
         abort();
       }
-      kind = sent ? Kind.UNKNOWN : Kind.UNREACHED;
+      mayHaveArrived = sent;
     }
-    return Optional.of(late(kind));
+    return Optional.of(late(mayHaveArrived));
   }
 
-  private PeerException late(Kind kind) {
-    return new PeerException(kind, 0, "node " + to.nodeId() + " did not answer in time");
+  private PeerException late(boolean mayHaveArrived) {
+    var message = "node " + to.nodeId() + " did not answer in time";
+    return mayHaveArrived
+        ? new PeerException.Unanswered(message)
+        : new PeerException.Unreached(message);
   }
 }

@@ -1,5 +1,6 @@
 package coffer.node.peer;
 
+import coffer.node.peer.PeerPath.Access;
 import java.util.function.Predicate;
 
 /**
@@ -15,32 +16,27 @@ public record PeerGate(
   /** Accepts every node with a certificate of the cluster. */
   public static final PeerGate OPEN = new PeerGate(_ -> false, _ -> false, _ -> false);
 
-  /**
-   * The text of a refusal. Its status is 503, so that a member tries again when it has called a
-   * node that does not know it yet.
-   */
-  public static final String NOT_A_MEMBER = "the calling node is not a member of the cluster";
-
-  /** As {@link #NOT_A_MEMBER}: the called node may not have asked an upgraded caller yet. */
-  static final String OUTDATED =
-      "the calling node runs a release that is too old for this cluster: upgrade it";
-
   public boolean admits(String nodeId) {
     return !fenced.test(nodeId) && !excluded.test(nodeId) && !outdated.test(nodeId);
   }
 
-  boolean admitsCallFrom(String nodeId, String path) {
-    return admits(nodeId, path, Traffic.BEFORE_JOINING.contains(path));
+  boolean admitsCallFrom(String nodeId, String target) {
+    var access = access(target);
+    return admits(nodeId, access, access == Access.JOINING || access == Access.ANY_RELEASE);
   }
 
   /** A greeting may go to a node that seems excluded, since its answer can correct that. */
-  boolean admitsCallTo(String nodeId, String path) {
-    return admits(nodeId, path, path.equals(Traffic.GREET));
+  boolean admitsCallTo(String nodeId, String target) {
+    return admits(nodeId, access(target), target.equals(PeerPath.GREET.text()));
   }
 
-  private boolean admits(String nodeId, String path, boolean openToStrangers) {
+  private static Access access(String target) {
+    return PeerPath.of(target).map(PeerPath::access).orElse(Access.MEMBERS);
+  }
+
+  private boolean admits(String nodeId, Access access, boolean evenIfExcluded) {
     return !fenced.test(nodeId)
-        && (openToStrangers || !excluded.test(nodeId))
-        && (!outdated.test(nodeId) || Traffic.OF_ANY_RELEASE.contains(path));
+        && (evenIfExcluded || !excluded.test(nodeId))
+        && (access == Access.ANY_RELEASE || !outdated.test(nodeId));
   }
 }

@@ -1,21 +1,22 @@
 package coffer.node.peer;
 
-import coffer.node.peer.tls.NodeName;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.CompletionStage;
 
-/** A handler of calls from other nodes, for the path prefix that it is registered with. */
+/**
+ * A handler of calls as bytes. Only chunks, whose arrays are used again, have one written by hand.
+ * Every other one is made by a route.
+ */
 @FunctionalInterface
 public interface PeerHandler {
 
   /**
    * A call.
    *
-   * @param caller the node that the certificate names, of this cluster
-   * @param path after the prefix, with its query
+   * @param tail what follows the {@link PeerPath}
    */
-  record Call(NodeName caller, String path, byte[] body) {}
+  record Call(Caller caller, String tail, byte[] body) {}
 
   /** The answer to a call. */
   sealed interface Answer {
@@ -25,12 +26,12 @@ public interface PeerHandler {
     /** 200 with a body of any length; {@code writer} may block on a thread of its own. */
     record Streamed(BodyWriter writer) implements Answer {}
 
-    /**
-     * The call was not carried out.
-     *
-     * @param status HTTP status, 400 to 599
-     */
-    record Refused(int status, String message) implements Answer {}
+    /** The call was not carried out. */
+    record Refused(PeerRefusal refusal, String detail) implements Answer {
+      public Refused(PeerRefusal refusal) {
+        this(refusal, "");
+      }
+    }
   }
 
   /** A writer of a body. */

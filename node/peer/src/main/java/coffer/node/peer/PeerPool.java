@@ -1,6 +1,5 @@
 package coffer.node.peer;
 
-import coffer.node.peer.PeerException.Kind;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -47,12 +46,11 @@ final class PeerPool {
     }
     if (waiting.incrementAndGet() > traffic.waitingMax()) {
       waiting.decrementAndGet();
-      throw new PeerException(Kind.UNREACHED, 0, "too many calls are waiting for the node");
+      throw new PeerException.Unreached("too many calls are waiting for the node");
     }
     try {
       if (!places.tryAcquire(nanos, TimeUnit.NANOSECONDS)) {
-        throw new PeerException(
-            Kind.UNREACHED, 0, "timed out waiting for a connection to the node");
+        throw new PeerException.Unreached("timed out waiting for a connection to the node");
       }
     } finally {
       waiting.decrementAndGet();

@@ -6,7 +6,6 @@ import coffer.node.peer.PeerHandler.Answer;
 import coffer.node.peer.tls.NativeEngine;
 import coffer.node.peer.tls.NodeName;
 import coffer.node.peer.tls.NodeTls;
-import coffer.stage.StageFailure;
 import coffer.store.HeapShare;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
@@ -25,19 +24,18 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The server for calls of other nodes, over HTTPS with mutual authentication. Clients without a
- * certificate of this cluster are refused, except for calls {@link #registerUnauthenticated
- * registered for them}.
+ * certificate of this cluster are refused, except on the paths that {@link PeerPath} opens to
+ * anyone.
  */
 public final class PeerServer implements AutoCloseable {
   private static final Duration DRAIN = Duration.ofSeconds(2);
@@ -49,19 +47,14 @@ public final class PeerServer implements AutoCloseable {
   /** Several TLS records at once, which is cheaper for long bodies. Each call may hold as much. */
   private static final int READ_BYTES_MAX = Math.clamp(BODIES_BYTES_MAX / 256, 32 << 10, 256 << 10);
 
-  /** The text of the refusal, with status 403, that makes its receiver stop for good. */
-  public static final String FENCED = "fenced";
-
-  private static final String NO_HANDLER = "no handler for this path";
+  /** Limit of the body of a call from a client without a certificate, in bytes. */
+  private static final int STRANGER_BYTES_MAX = 4 * 1024;
 
   private final NodeTls tls;
   private volatile PeerGate gate = PeerGate.OPEN;
 
-  private final ConcurrentSkipListMap<String, PeerHandler> handlers =
-      new ConcurrentSkipListMap<>(
-          Comparator.comparingInt(String::length).reversed().thenComparing(path -> path));
-  private final ConcurrentSkipListMap<String, UnauthenticatedHandler> forStrangers =
-      new ConcurrentSkipListMap<>();
+  private final Map<PeerPath, PeerHandler> handlers = new ConcurrentHashMap<>();
+
   private final AtomicLong chunkBodies = new AtomicLong();
   private final AtomicLong otherBodies = new AtomicLong();
   private final Map<String, AtomicLong> callsByNode = new ConcurrentHashMap<>();
@@ -73,7 +66,8 @@ public final class PeerServer implements AutoCloseable {
   private PeerServer(NodeTls tls, String host, int port, Duration waitMax) throws IOException {
     this.tls = tls;
     var _ = NativeEngine.load();
-    register(Traffic.PING, _ -> CompletableFuture.completedStage(new Answer.Whole(new byte[0])));
+    handlers.put(
+        PeerPath.PING, _ -> CompletableFuture.completedStage(new Answer.Whole(new byte[0])));
     var bound =
         new ServerBootstrap()
             .group(threads.common())
@@ -96,7 +90,7 @@ public final class PeerServer implements AutoCloseable {
   }
 
   /**
-   * Starts listening. Calls are refused with 503 until their handler is registered.
+   * Starts listening. Calls are refused as {@link PeerRefusal#STARTING} until they are served.
    *
    * @param port 0 for any free one
    */
@@ -112,19 +106,16 @@ public final class PeerServer implements AutoCloseable {
     return ((InetSocketAddress) listening.localAddress()).getPort();
   }
 
-  /**
-   * Registers a handler for paths that begin with {@code prefix}; the longest matching prefix wins.
-   */
-  public void register(String prefix, PeerHandler handler) {
-    handlers.put(prefix, handler);
+  /** Answers the calls of a path from now on, in place of an earlier responder. */
+  public void serve(Responder responder) {
+    handlers.put(responder.path(), responder.handler());
   }
 
-  /** Registers a handler for POST requests to exactly this path, from any client. */
-  public void registerUnauthenticated(String path, UnauthenticatedHandler handler) {
-    forStrangers.put(path, handler);
+  public void serve(List<Responder> responders) {
+    responders.forEach(this::serve);
   }
 
-  /** Answers only the calls that the gate admits from now on; see {@link #saysFenced}. */
+  /** Answers only the calls that the gate admits from now on. */
   public void guard(PeerGate gate) {
     this.gate = gate;
   }
@@ -135,65 +126,47 @@ public final class PeerServer implements AutoCloseable {
     return calls == null ? 0 : calls.get();
   }
 
-  /** Whether a call failed because the called node has shut out this one. */
-  public static boolean saysFenced(Throwable failure) {
-    return failure instanceof PeerException refused
-        && refused.status() == HttpResponseStatus.FORBIDDEN.code()
-        && FENCED.equals(refused.getMessage());
-  }
-
-  /** Whether a call failed because the called node does not know this one as a member. */
-  public static boolean saysNotAMember(Throwable failure) {
-    return failure instanceof PeerException && PeerGate.NOT_A_MEMBER.equals(failure.getMessage());
-  }
-
-  /** Whether a call failed because the node is still starting, or its release lacks the call. */
-  public static boolean saysNoHandler(Throwable failure) {
-    return PeerException.hasStatus(failure, HttpResponseStatus.SERVICE_UNAVAILABLE.code())
-        && NO_HANDLER.equals(StageFailure.cause(failure).getMessage());
-  }
-
   private final class Arriving implements PeerChannel.Calls {
     @Override
     public Admission admit(HttpRequest head, Optional<NodeName> caller, InetAddress from) {
-      var path = head.uri();
-      var stranger = forStrangers.get(path);
-      if (stranger != null) {
+      var target = head.uri();
+      var path = PeerPath.of(target);
+      if (path.isPresent() && path.get().access() == PeerPath.Access.ANYONE) {
         return head.method().equals(HttpMethod.POST)
-            ? new Accepted(
-                body -> stranger.handle(from, body),
-                byte[]::new,
-                _ -> {},
-                UnauthenticatedHandler.BODY_BYTES_MAX,
-                false)
+            ? accept(path.get(), target, new Caller("", "", from), STRANGER_BYTES_MAX, false)
             : new Turned(HttpResponseStatus.METHOD_NOT_ALLOWED, "", false);
       }
       var known = caller.filter(name -> name.cluster().equals(tls.name().cluster()));
       if (known.isEmpty()) {
-        return new Turned(HttpResponseStatus.FORBIDDEN, "", false);
+        return new Turned(PeerRefusal.FORBIDDEN, "", false);
       }
-      if (gate.fenced().test(known.get().node())) {
-        return new Turned(HttpResponseStatus.FORBIDDEN, FENCED, true);
+      var node = new Caller(known.get().node(), known.get().zone(), from);
+      if (gate.fenced().test(node.node())) {
+        return new Turned(PeerRefusal.FENCED, "", true);
       }
-      if (!mayCall(known.get(), path)) {
-        var why =
-            gate.outdated().test(known.get().node()) ? PeerGate.OUTDATED : PeerGate.NOT_A_MEMBER;
-        return new Turned(HttpResponseStatus.SERVICE_UNAVAILABLE, why, true);
+      if (!mayCall(known.get(), target)) {
+        boolean outdated = gate.outdated().test(node.node());
+        return new Turned(outdated ? PeerRefusal.OUTDATED : PeerRefusal.NOT_A_MEMBER, "", true);
       }
-      callsByNode.computeIfAbsent(known.get().node(), _ -> new AtomicLong()).incrementAndGet();
-      for (Map.Entry<String, PeerHandler> entry : handlers.entrySet()) {
-        if (path.startsWith(entry.getKey())) {
-          var handler = entry.getValue();
-          var rest = path.substring(entry.getKey().length());
-          return new Accepted(
-              body -> handler.handle(new PeerHandler.Call(known.get(), rest, body)),
-              handler::arrayFor,
-              handler::sent,
-              PeerCalls.BODY_BYTES_MAX,
-              isKept(path));
-        }
+      callsByNode.computeIfAbsent(node.node(), _ -> new AtomicLong()).incrementAndGet();
+      return path.isPresent()
+          ? accept(path.get(), target, node, PeerCalls.BODY_BYTES_MAX, isKept(path.get()))
+          : new Turned(PeerRefusal.UNKNOWN_PATH, "", true);
+    }
+
+    private Admission accept(
+        PeerPath path, String target, Caller caller, int bytesMax, boolean lasting) {
+      var handler = handlers.get(path);
+      if (handler == null) {
+        return new Turned(PeerRefusal.STARTING, "", lasting);
       }
-      return new Turned(HttpResponseStatus.SERVICE_UNAVAILABLE, NO_HANDLER, true);
+      var tail = target.substring(path.text().length());
+      return new Accepted(
+          body -> handler.handle(new PeerHandler.Call(caller, tail, body)),
+          handler::arrayFor,
+          handler::sent,
+          bytesMax,
+          lasting);
     }
 
     @Override
@@ -201,10 +174,10 @@ public final class PeerServer implements AutoCloseable {
       return gate.admitsCallFrom(caller.node(), path);
     }
 
-    private boolean isKept(String path) {
+    private boolean isKept(PeerPath path) {
       return connections.size() <= PeerChannelInitializer.CONNECTIONS_KEPT_MAX
-          || Traffic.of(path) == Traffic.STATUS
-          || Traffic.of(path) == Traffic.CONTROL;
+          || path.traffic() == Traffic.STATUS
+          || path.traffic() == Traffic.CONTROL;
     }
 
     @Override

@@ -1,6 +1,5 @@
 package coffer.node.peer;
 
-import coffer.node.peer.PeerException.Kind;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -57,10 +56,9 @@ public final class UnauthenticatedCall {
       throw new IOException("truncated response");
     }
     if (head.status() != 200) {
-      throw new PeerException(
-          head.refused() ? Kind.REFUSED : Kind.UNKNOWN,
-          head.refused() ? head.status() : 0,
-          "the node answered " + head.status());
+      throw head.refused()
+          ? PeerException.ofResponse(head.status(), new String(answer, StandardCharsets.UTF_8))
+          : new PeerException.Unanswered("the node answered " + head.status());
     }
     return answer;
   }

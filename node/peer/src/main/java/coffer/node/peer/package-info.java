@@ -22,12 +22,12 @@
  *       cannot pass for that of the next call ({@code PeerExchange}).
  *   <li>A call is sent only after the server's certificate has named the intended node and zone
  *       ({@code PeerConnection}). A handler gets calls only from nodes with a certificate of this
- *       cluster, unless it is an {@link UnauthenticatedHandler} ({@link PeerServer}, C11).
+ *       cluster, unless {@link PeerPath} opens its path to anyone ({@link PeerServer}, C11).
  *   <li>Membership is checked for each call, and on the ports of Raft and Pekko for each TLS
  *       record, so a removal also ends the use of open connections ({@link PeerGate}, {@link
  *       RevocableTls}, C5e). The newest known roster decides who is a member ({@link Rosters}).
- *       Only the few paths that a node needs to join are open to others ({@link Traffic}). A member
- *       whose release is too old is refused in the same way.
+ *       Only the few paths that a node needs to join are open to others ({@link PeerPath}). A
+ *       member whose release is too old is refused in the same way.
  *   <li>Each kind of {@link Traffic} has its own connections, so status and index calls never wait
  *       for those of chunks (G5b).
  *   <li>A late call does not make a node count as down. It counts as silent only when it has
@@ -38,12 +38,9 @@
  *       {@link PeerServer}).
  * </ol>
  *
- * <p>A server answers with the status 503 while it is starting, when it has no memory for a body,
- * and when its gate refuses the caller. {@link PeerServer#saysNoHandler} rules out the last two.
- *
- * <p>Begin with {@link Member}, {@link PeerCalls} and {@link PeerHandler}, which are all that most
- * callers need. The client is {@link HttpPeerCalls}, with a {@code PeerExchange} for each call. The
- * server is {@link PeerServer}, with a {@code PeerChannel} for each connection.
+ * <p>Begin with {@link Member}, {@link PeerPath} and the package {@code route}, which are all that
+ * most callers need. The client is {@link HttpPeerCalls}, with a {@code PeerExchange} for each
+ * call. The server is {@link PeerServer}, with a {@code PeerChannel} for each connection.
  */
 @NullMarked
 package coffer.node.peer;

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.peer.PeerException.Kind;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -34,7 +33,7 @@ final class DispatchedPeerCallsTest {
         }
 
         @Override
-        public InputStream open(Member to, String path, Duration timeout) {
+        public InputStream open(Member to, String path, byte[] body, Duration timeout) {
           return InputStream.nullInputStream();
         }
 
@@ -56,7 +55,7 @@ final class DispatchedPeerCallsTest {
   @Test
   void failuresContinueOnGivenThreads() {
     var told = calledOn(handedOver::add);
-    var failure = new PeerException(Kind.UNREACHED, 0, "nobody there");
+    var failure = new PeerException.Unreached("nobody there");
     answer.completeExceptionally(failure);
     assertFalse(told.isDone());
     handedOver.remove().run();
@@ -78,7 +77,7 @@ final class DispatchedPeerCallsTest {
   void otherMethodsAreDelegated() throws Exception {
     var on = new DispatchedPeerCalls(calls, Runnable::run);
     assertFalse(on.reachable(NODE));
-    try (var stream = on.open(NODE, "/stream", LIMIT)) {
+    try (var stream = on.open(NODE, "/stream", BODY, LIMIT)) {
       assertEquals(-1, stream.read());
     }
   }

@@ -6,7 +6,7 @@ import java.time.Duration;
 /** The base of fakes that only answer calls: they have no streams, and avoid no node. */
 public interface FakePeerCalls extends PeerCalls {
   @Override
-  default InputStream open(Member to, String path, Duration timeout) {
+  default InputStream open(Member to, String path, byte[] body, Duration timeout) {
     throw new UnsupportedOperationException();
   }
 

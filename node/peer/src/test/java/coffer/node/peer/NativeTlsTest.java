@@ -53,13 +53,12 @@ final class NativeTlsTest {
   NativeTlsTest(@TempDir Path folder) {
     authority = PeerNode.authority(folder);
     node = new PeerNode(authority, "n1");
-    node.server()
-        .register(
-            "/chunks/",
-            call -> {
-              handled.incrementAndGet();
-              return CompletableFuture.completedFuture(new Answer.Whole(call.body()));
-            });
+    node.serve(
+        PeerPath.CHUNKS,
+        call -> {
+          handled.incrementAndGet();
+          return CompletableFuture.completedFuture(new Answer.Whole(call.body()));
+        });
   }
 
   @AfterEach
@@ -130,7 +129,7 @@ final class NativeTlsTest {
       var member = PeerNode.member(OTHER.node(), server.port());
       var call = node.calls().call(member, "/chunks/", new byte[1], LONG).toCompletableFuture();
       var failure = (PeerException) assertThrows(CompletionException.class, call::join).getCause();
-      assertEquals(PeerException.Kind.UNREACHED, failure.kind());
+      assertEquals(PeerException.Unreached.class, failure.getClass());
       assertTrue(failure.getMessage().contains(reason), failure.getMessage());
     }
   }

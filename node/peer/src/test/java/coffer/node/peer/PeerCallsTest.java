@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.fixture.FreePorts;
-import coffer.node.peer.PeerException.Kind;
 import coffer.node.peer.PeerHandler.Answer;
 import coffer.node.peer.tls.NodeName;
 import java.io.IOException;
@@ -39,6 +38,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class PeerCallsTest {
   private static final Duration LONG = Duration.ofSeconds(10);
   private static final Duration SHORT = Duration.ofMillis(300);
+  private static final String ECHO = PeerPath.CHECK.text();
+  private static final String OTHER = PeerPath.BACKUP.text();
 
   @TempDir private Path folder;
 
@@ -53,9 +54,8 @@ final class PeerCallsTest {
     var authority = PeerNode.authority(folder.resolve("ours"));
     one = new PeerNode(authority, "n1");
     two = new PeerNode(authority, "n2");
-    two.server()
-        .register(
-            "/echo/", call -> CompletableFuture.completedFuture(new Answer.Whole(call.body())));
+    two.serve(
+        PeerPath.CHECK, call -> CompletableFuture.completedFuture(new Answer.Whole(call.body())));
   }
 
   @AfterEach
@@ -66,17 +66,23 @@ final class PeerCallsTest {
 
   @Test
   void callIdentifiesCaller() {
-    two.server()
-        .register(
-            "/who",
-            call -> {
-              var text = call.caller().uri() + " " + call.path() + " " + call.body().length;
-              return CompletableFuture.completedFuture(
-                  new Answer.Whole(text.getBytes(StandardCharsets.UTF_8)));
-            });
+    two.serve(
+        PeerPath.SNAPSHOT,
+        call -> {
+          var text =
+              call.caller().zone()
+                  + " "
+                  + call.caller().node()
+                  + " "
+                  + call.tail()
+                  + " "
+                  + call.body().length;
+          return CompletableFuture.completedFuture(
+              new Answer.Whole(text.getBytes(StandardCharsets.UTF_8)));
+        });
     assertEquals(
-        "coffer://c1/zone1-az1/n1 /me?x=1 3",
-        new String(call("/who/me?x=1", new byte[3], LONG), StandardCharsets.UTF_8));
+        "zone1-az1 n1 me?x=1 3",
+        new String(call("/snapshot/me?x=1", new byte[3], LONG), StandardCharsets.UTF_8));
   }
 
   @Test
@@ -84,7 +90,7 @@ final class PeerCallsTest {
     for (int size : new int[] {0, 1, 100, 20_000, 1 << 20, PeerCalls.BODY_BYTES_MAX}) {
       var body = new byte[size];
       Arrays.fill(body, (byte) size);
-      assertArrayEquals(body, call("/echo/", body, LONG));
+      assertArrayEquals(body, call(ECHO, body, LONG));
     }
   }
 
@@ -92,9 +98,9 @@ final class PeerCallsTest {
   void answerMayBeLongerThanACall() {
     var body = new byte[3 * PeerCalls.BODY_BYTES_MAX];
     body[body.length - 1] = 1;
-    two.server().register("/long/", _ -> CompletableFuture.completedFuture(new Answer.Whole(body)));
+    two.serve(PeerPath.BACKUP, _ -> CompletableFuture.completedFuture(new Answer.Whole(body)));
 
-    assertArrayEquals(body, call("/long/", new byte[0], LONG));
+    assertArrayEquals(body, call(OTHER, new byte[0], LONG));
   }
 
   @Test
@@ -102,23 +108,22 @@ final class PeerCallsTest {
     var body = new byte[1 << 20];
     Arrays.fill(body, (byte) 1);
     var returned = new CompletableFuture<byte[]>();
-    two.server()
-        .register(
-            "/lend",
-            new PeerHandler() {
-              @Override
-              public CompletionStage<Answer> handle(Call call) {
-                return CompletableFuture.completedFuture(new Answer.Whole(body));
-              }
+    two.serve(
+        PeerPath.BACKUP,
+        new PeerHandler() {
+          @Override
+          public CompletionStage<Answer> handle(Call call) {
+            return CompletableFuture.completedFuture(new Answer.Whole(body));
+          }
 
-              @Override
-              public void sent(byte[] sent) {
-                Arrays.fill(sent, (byte) 2);
-                returned.complete(sent);
-              }
-            });
+          @Override
+          public void sent(byte[] sent) {
+            Arrays.fill(sent, (byte) 2);
+            returned.complete(sent);
+          }
+        });
     var into = new byte[body.length];
-    var answer = one.calls().call(two.member(), "/lend", new byte[0], LONG, _ -> into);
+    var answer = one.calls().call(two.member(), OTHER, new byte[0], LONG, _ -> into);
     assertSame(into, answer.toCompletableFuture().join());
     assertSame(body, returned.get(10, TimeUnit.SECONDS));
     assertEquals(1, into[into.length - 1]);
@@ -131,7 +136,7 @@ final class PeerCallsTest {
       var body = new byte[] {(byte) count, (byte) (count >> 8)};
       answers.add(
           one.calls()
-              .call(two.member(), "/echo/", body, LONG)
+              .call(two.member(), ECHO, body, LONG)
               .toCompletableFuture()
               .thenApply(
                   answer -> {
@@ -150,8 +155,7 @@ final class PeerCallsTest {
       for (int round = 0; round < 50; round++) {
         var answers = new ArrayList<CompletableFuture<byte[]>>();
         for (int count = 0; count < 8; count++) {
-          answers.add(
-              one.calls().call(member, "/echo/", new byte[300], LONG).toCompletableFuture());
+          answers.add(one.calls().call(member, ECHO, new byte[300], LONG).toCompletableFuture());
         }
         answers.forEach(CompletableFuture::join);
       }
@@ -160,29 +164,35 @@ final class PeerCallsTest {
   }
 
   @Test
-  void longestPrefixSelectsHandler() {
-    two.server().register("/echo/not", call -> refuse(404, "no echo"));
-    var refused = failure("/echo/not/this", LONG);
-    assertEquals(Kind.REFUSED, refused.kind());
-    assertEquals(404, refused.status());
-    assertEquals("no echo", refused.getMessage());
-    assertArrayEquals(new byte[1], call("/echo/else", new byte[1], LONG));
-    assertEquals(503, failure("/other", LONG).status());
+  void pathWithoutResponderIsToldFromOneThatTheReleaseLacks() {
+    assertTrue(PeerRefusal.STARTING.caused(failure(OTHER, LONG)));
+    assertTrue(PeerRefusal.UNKNOWN_PATH.caused(failure("/of-a-later-release", LONG)));
+    assertTrue(PeerRefusal.UNKNOWN_PATH.caused(failure(OTHER + "/more", LONG)));
+    assertArrayEquals(new byte[1], call(ECHO + "tail", new byte[1], LONG));
+  }
+
+  @Test
+  void everyRefusalArrivesAsItself() {
+    for (var refusal : PeerRefusal.values()) {
+      two.serve(PeerPath.BACKUP, _ -> refuse(refusal, "why"));
+      var expected = PeerException.of(refusal, "why");
+      var failed = failure(OTHER, LONG);
+      assertEquals(expected.toString(), failed.toString());
+      assertEquals(refusal.caused(expected), refusal.caused(failed), refusal::name);
+    }
   }
 
   @Test
   void failedHandlerGivesUnknownOutcome() {
-    two.server()
-        .register("/fails", call -> CompletableFuture.failedFuture(new IOException("secret")));
-    two.server()
-        .register(
-            "/throws",
-            call -> {
-              throw new IllegalStateException("secret");
-            });
-    for (var path : new String[] {"/fails", "/throws"}) {
+    two.serve(PeerPath.BACKUP, call -> CompletableFuture.failedFuture(new IOException("secret")));
+    two.serve(
+        PeerPath.ADMIN,
+        call -> {
+          throw new IllegalStateException("secret");
+        });
+    for (var path : new String[] {OTHER, PeerPath.ADMIN.text()}) {
       var failed = failure(path, LONG);
-      assertEquals(Kind.UNKNOWN, failed.kind());
+      assertEquals(PeerException.Unanswered.class, failed.getClass());
       assertFalse(failed.toString().contains("secret"));
     }
   }
@@ -191,7 +201,7 @@ final class PeerCallsTest {
   void stoppedNodeIsUnreachable() throws IOException {
     var gone = PeerNode.member("n3", FreePorts.one());
     assertTrue(one.calls().reachable(gone));
-    assertEquals(Kind.UNREACHED, failure(gone, "/echo/", LONG).kind());
+    assertEquals(PeerException.Unreached.class, failure(gone, ECHO, LONG).getClass());
     assertFalse(one.calls().reachable(gone));
   }
 
@@ -199,7 +209,7 @@ final class PeerCallsTest {
   void nodeHangingInHandshakeIsUnreachable() throws IOException {
     try (var silent = new ServerSocket(0, 100, InetAddress.ofLiteral("127.0.0.1"))) {
       var hung = PeerNode.member("n3", silent.getLocalPort());
-      assertEquals(Kind.UNREACHED, failure(hung, "/echo/", SHORT).kind());
+      assertEquals(PeerException.Unreached.class, failure(hung, ECHO, SHORT).getClass());
       assertTrue(one.calls().reachable(hung), "one miss is no evidence");
       awaitContact(hung, Contact.SILENT);
       assertFalse(one.calls().reachable(hung));
@@ -209,7 +219,7 @@ final class PeerCallsTest {
   @Test
   void probesFindNodeThatIsBack() throws IOException {
     var back = PeerNode.member("n2", FreePorts.one());
-    failure(back, "/echo/", LONG);
+    failure(back, ECHO, LONG);
     assertEquals(Contact.REFUSING, one.calls().contact(back));
     try (var _ = PeerServer.bind(two.tls(), "127.0.0.1", back.port())) {
       awaitContact(back, Contact.ANSWERING);
@@ -218,11 +228,11 @@ final class PeerCallsTest {
 
   @Test
   void nodeWhoseHandshakesTakeLongerThanAnyCallIsHeardAgain() {
-    two.server()
-        .register("/status", _ -> CompletableFuture.completedFuture(new Answer.Whole(new byte[7])));
+    two.serve(
+        PeerPath.STATUS, _ -> CompletableFuture.completedFuture(new Answer.Whole(new byte[7])));
     try (var relay = CountingRelay.slow(two.server().port(), Duration.ofSeconds(4))) {
       var starved = PeerNode.member("n2", relay.port());
-      assertEquals(Kind.UNREACHED, failure(starved, "/status", SHORT).kind());
+      assertEquals(PeerException.Unreached.class, failure(starved, "/status", SHORT).getClass());
       awaitContact(starved, Contact.SILENT);
       awaitContact(starved, Contact.ANSWERING);
 
@@ -233,9 +243,8 @@ final class PeerCallsTest {
 
   @Test
   void callsThatTimeOutDoNotBuryASlowNodeInHandshakes() {
-    two.server()
-        .register(
-            "/chunks/", _ -> CompletableFuture.completedFuture(new Answer.Whole(new byte[7])));
+    two.serve(
+        PeerPath.CHUNKS, _ -> CompletableFuture.completedFuture(new Answer.Whole(new byte[7])));
     try (var relay = CountingRelay.slow(two.server().port(), SHORT.multipliedBy(2))) {
       var starved = PeerNode.member("n2", relay.port());
       long answered = 0;
@@ -265,22 +274,21 @@ final class PeerCallsTest {
   void noKindOfCallWaitsForChunks() throws InterruptedException {
     var received = new CountDownLatch(Traffic.CHUNKS.connectionsMax());
     var end = new CompletableFuture<Answer>();
-    two.server()
-        .register(
-            "/chunks/",
-            call -> {
-              received.countDown();
-              return end;
-            });
+    two.serve(
+        PeerPath.CHUNKS,
+        call -> {
+          received.countDown();
+          return end;
+        });
     var held =
         Stream.generate(() -> one.calls().call(two.member(), "/chunks/", new byte[1], LONG))
             .limit(2L * Traffic.CHUNKS.connectionsMax())
             .toList();
     assertTrue(received.await(LONG.toSeconds(), TimeUnit.SECONDS));
     for (var path : List.of("/status", "/greet", "/index/region", "/copies/share")) {
-      assertEquals(Kind.REFUSED, failure(path, LONG).kind(), path);
+      assertEquals(PeerException.Refused.class, failure(path, LONG).getClass(), path);
     }
-    assertEquals(Kind.UNREACHED, failure("/chunks/", SHORT).kind());
+    assertEquals(PeerException.Unreached.class, failure("/chunks/", SHORT).getClass());
     assertTrue(one.calls().reachable(two.member()));
     end.complete(new Answer.Whole(new byte[7]));
     assertTrue(held.stream().allMatch(call -> call.toCompletableFuture().join().length == 7));
@@ -289,12 +297,12 @@ final class PeerCallsTest {
   @Test
   void statusAndIndexCallsLeaveTheThreadsOfChunks() {
     two.server()
-        .register(
-            "/",
-            call ->
-                CompletableFuture.completedFuture(
-                    new Answer.Whole(
-                        Thread.currentThread().getName().getBytes(StandardCharsets.UTF_8))));
+        .serve(
+            Responders.everywhere(
+                call ->
+                    CompletableFuture.completedFuture(
+                        new Answer.Whole(
+                            Thread.currentThread().getName().getBytes(StandardCharsets.UTF_8)))));
     Map.of("/status", "peer-status", "/index/", "peer-index", "/chunks/", "peer-stream")
         .forEach(
             (path, expected) -> {
@@ -310,13 +318,13 @@ final class PeerCallsTest {
 
   @Test
   void timeoutLeavesOtherConnectionsOpen() {
-    two.server().register("/never", call -> new CompletableFuture<>());
+    two.serve(PeerPath.BACKUP, call -> new CompletableFuture<>());
     try (var relay = CountingRelay.to(two.server().port())) {
       var member = PeerNode.member("n2", relay.port());
-      connectAll(member, "/together");
-      assertEquals(Kind.UNKNOWN, failure(member, "/never", SHORT).kind());
+      connectAll(member);
+      assertEquals(PeerException.Unanswered.class, failure(member, OTHER, SHORT).getClass());
       int before = relay.connections();
-      connectAll(member, "/again");
+      connectAll(member);
       // One replaces that of the late call; probes may have opened some.
       assertTrue(relay.connections() - before <= 1 + Traffic.STATUS.connectionsMax());
     }
@@ -325,45 +333,43 @@ final class PeerCallsTest {
   @Test
   void timedOutCallsReleaseConnections() {
     var calls = new AtomicInteger();
-    two.server()
-        .register(
-            "/never",
-            call -> {
-              calls.incrementAndGet();
-              return new CompletableFuture<>();
-            });
+    two.serve(
+        PeerPath.BACKUP,
+        call -> {
+          calls.incrementAndGet();
+          return new CompletableFuture<>();
+        });
     for (int round = 0; round < 2; round++) {
-      connectAll(two.member(), "/together-" + round);
+      connectAll(two.member());
       var late = new ArrayList<CompletableFuture<byte[]>>();
       for (int count = 0; count < Traffic.BACKGROUND.connectionsMax(); count++) {
         late.add(
             one.calls()
-                .call(two.member(), "/never", new byte[10], Duration.ofSeconds(1))
+                .call(two.member(), OTHER, new byte[10], Duration.ofSeconds(1))
                 .toCompletableFuture());
       }
       for (var call : late) {
-        assertEquals(Kind.UNKNOWN, kindOf(call));
+        assertEquals(PeerException.Unanswered.class, kindOf(call));
       }
     }
     assertEquals(2 * Traffic.BACKGROUND.connectionsMax(), calls.get());
     assertTrue(one.calls().reachable(two.member()), "it answers probes");
-    assertArrayEquals(new byte[5], call("/echo/", new byte[5], LONG));
+    assertArrayEquals(new byte[5], call(ECHO, new byte[5], LONG));
   }
 
   /** Opens as many connections as are allowed, with calls that are answered once all arrived. */
-  private void connectAll(Member to, String path) {
+  private void connectAll(Member to) {
     var all = new CompletableFuture<Answer>();
     var arrived = new AtomicInteger();
-    two.server()
-        .register(
-            path,
-            call -> {
-              if (arrived.incrementAndGet() == Traffic.BACKGROUND.connectionsMax()) {
-                all.complete(new Answer.Whole(new byte[0]));
-              }
-              return all;
-            });
-    Stream.generate(() -> one.calls().call(to, path, new byte[0], LONG))
+    two.serve(
+        PeerPath.ADMIN,
+        call -> {
+          if (arrived.incrementAndGet() == Traffic.BACKGROUND.connectionsMax()) {
+            all.complete(new Answer.Whole(new byte[0]));
+          }
+          return all;
+        });
+    Stream.generate(() -> one.calls().call(to, PeerPath.ADMIN.text(), new byte[0], LONG))
         .limit(Traffic.BACKGROUND.connectionsMax())
         .toList()
         .forEach(call -> call.toCompletableFuture().join());
@@ -373,16 +379,15 @@ final class PeerCallsTest {
   void waitingCallsAreLimited() throws InterruptedException {
     var received = new CountDownLatch(Traffic.BACKGROUND.connectionsMax());
     var end = new CompletableFuture<Answer>();
-    two.server()
-        .register(
-            "/held",
-            call -> {
-              received.countDown();
-              return end;
-            });
+    two.serve(
+        PeerPath.BACKUP,
+        call -> {
+          received.countDown();
+          return end;
+        });
     var held = new ArrayList<CompletableFuture<byte[]>>();
     for (int count = 0; count < Traffic.BACKGROUND.connectionsMax(); count++) {
-      held.add(one.calls().call(two.member(), "/held", new byte[0], LONG).toCompletableFuture());
+      held.add(one.calls().call(two.member(), OTHER, new byte[0], LONG).toCompletableFuture());
     }
     assertTrue(received.await(LONG.toSeconds(), TimeUnit.SECONDS));
     // These time out while all others still occupy their connections.
@@ -390,25 +395,25 @@ final class PeerCallsTest {
     for (int count = 0; count < Traffic.BACKGROUND.waitingMax() + 100; count++) {
       waiting.add(
           one.calls()
-              .call(two.member(), "/held", new byte[0], Duration.ofMillis(500))
+              .call(two.member(), OTHER, new byte[0], Duration.ofMillis(500))
               .toCompletableFuture());
     }
-    assertTrue(waiting.stream().allMatch(call -> kindOf(call) == Kind.UNREACHED));
+    assertTrue(waiting.stream().allMatch(call -> kindOf(call) == PeerException.Unreached.class));
     end.complete(new Answer.Whole(new byte[7]));
     assertTrue(held.stream().allMatch(call -> call.join().length == 7));
   }
 
   @Test
   void callAfterRestartReconnects() {
-    assertArrayEquals(new byte[1], call("/echo/", new byte[1], LONG));
+    assertArrayEquals(new byte[1], call(ECHO, new byte[1], LONG));
     two.server().close();
-    assertEquals(Kind.UNREACHED, failure("/echo/", LONG).kind());
+    assertEquals(PeerException.Unreached.class, failure(ECHO, LONG).getClass());
   }
 
   @Test
   void otherNodeAtAddressIsRejected() {
     var moved = PeerNode.member("n9", two.member().port());
-    assertEquals(Kind.UNREACHED, failure(moved, "/echo/", LONG).kind());
+    assertEquals(PeerException.Unreached.class, failure(moved, ECHO, LONG).getClass());
   }
 
   @Test
@@ -418,9 +423,10 @@ final class PeerCallsTest {
     try (var forged = new PeerNode(theirs, "n1");
         var other = new PeerNode(PeerNode.authority(folder.resolve("ours")), otherCluster)) {
       for (var stranger : new PeerNode[] {forged, other}) {
-        var call = stranger.calls().call(two.member(), "/echo/", new byte[1], LONG);
-        assertEquals(Kind.UNREACHED, kindOf(call.toCompletableFuture()));
-        assertEquals(Kind.UNREACHED, failure(stranger.member(), "/echo/", LONG).kind());
+        var call = stranger.calls().call(two.member(), ECHO, new byte[1], LONG);
+        assertEquals(PeerException.Unreached.class, kindOf(call.toCompletableFuture()));
+        assertEquals(
+            PeerException.Unreached.class, failure(stranger.member(), ECHO, LONG).getClass());
       }
     }
   }
@@ -428,21 +434,20 @@ final class PeerCallsTest {
   @Test
   void responsesOfAnyLengthAreStreamed() throws IOException {
     int pieces = 300;
-    two.server()
-        .register(
-            "/stream",
-            call ->
-                CompletableFuture.completedFuture(
-                    new Answer.Streamed(
-                        body -> {
-                          for (int piece = 0; piece < pieces; piece++) {
-                            var bytes = new byte[50_001];
-                            Arrays.fill(bytes, (byte) piece);
-                            body.write(bytes);
-                          }
-                        })));
+    two.serve(
+        PeerPath.SNAPSHOT,
+        call ->
+            CompletableFuture.completedFuture(
+                new Answer.Streamed(
+                    body -> {
+                      for (int piece = 0; piece < pieces; piece++) {
+                        var bytes = new byte[50_001];
+                        Arrays.fill(bytes, (byte) piece);
+                        body.write(bytes);
+                      }
+                    })));
     for (int round = 0; round < 3; round++) {
-      try (var answer = one.calls().open(two.member(), "/stream?x", LONG)) {
+      try (var answer = one.calls().open(two.member(), "/snapshot/x", new byte[0], LONG)) {
         for (int piece = 0; piece < pieces; piece++) {
           var expected = new byte[50_001];
           Arrays.fill(expected, (byte) piece);
@@ -455,44 +460,44 @@ final class PeerCallsTest {
 
   @Test
   void failedStreamIsNotTreatedAsComplete() throws IOException {
-    two.server()
-        .register(
-            "/cut",
-            call ->
-                CompletableFuture.completedFuture(
-                    new Answer.Streamed(
-                        body -> {
-                          body.write(new byte[200_000]);
-                          throw new IOException("disk");
-                        })));
-    try (var answer = one.calls().open(two.member(), "/cut", LONG)) {
+    two.serve(
+        PeerPath.BACKUP,
+        call ->
+            CompletableFuture.completedFuture(
+                new Answer.Streamed(
+                    body -> {
+                      body.write(new byte[200_000]);
+                      throw new IOException("disk");
+                    })));
+    try (var answer = one.calls().open(two.member(), OTHER, new byte[0], LONG)) {
       assertThrows(IOException.class, answer::readAllBytes);
     }
   }
 
   @Test
   void rejectedStreamHasReason() {
-    two.server().register("/gone", call -> refuse(404, "no such run"));
+    two.serve(PeerPath.BACKUP, call -> refuse(PeerRefusal.NOT_FOUND, "no such run"));
     var refused =
-        assertThrows(PeerException.class, () -> one.calls().open(two.member(), "/gone", LONG));
-    assertEquals(404, refused.status());
+        assertThrows(
+            PeerException.class, () -> one.calls().open(two.member(), OTHER, new byte[0], LONG));
+    assertTrue(PeerRefusal.NOT_FOUND.caused(refused));
+    assertEquals("no such run", refused.getMessage());
   }
 
   @Test
   void cancelledStreamsReleaseConnections() throws IOException {
-    two.server()
-        .register(
-            "/endless",
-            call ->
-                CompletableFuture.completedFuture(
-                    new Answer.Streamed(
-                        body -> {
-                          while (!Thread.currentThread().isInterrupted()) {
-                            body.write(new byte[10_000]);
-                          }
-                        })));
+    two.serve(
+        PeerPath.BACKUP,
+        call ->
+            CompletableFuture.completedFuture(
+                new Answer.Streamed(
+                    body -> {
+                      while (!Thread.currentThread().isInterrupted()) {
+                        body.write(new byte[10_000]);
+                      }
+                    })));
     for (int count = 0; count < 2 * Traffic.STREAMS.connectionsMax(); count++) {
-      try (var answer = one.calls().open(two.member(), "/endless", LONG)) {
+      try (var answer = one.calls().open(two.member(), OTHER, new byte[0], LONG)) {
         assertEquals(5_000, answer.readNBytes(5_000).length);
       }
     }
@@ -505,8 +510,8 @@ final class PeerCallsTest {
     }
   }
 
-  private static CompletableFuture<Answer> refuse(int status, String message) {
-    return CompletableFuture.completedFuture(new Answer.Refused(status, message));
+  private static CompletableFuture<Answer> refuse(PeerRefusal refusal, String message) {
+    return CompletableFuture.completedFuture(new Answer.Refused(refusal, message));
   }
 
   private byte[] call(String path, byte[] body, Duration timeout) {
@@ -521,8 +526,8 @@ final class PeerCallsTest {
     return failureOf(one.calls().call(to, path, new byte[1], timeout).toCompletableFuture());
   }
 
-  private static Kind kindOf(CompletableFuture<byte[]> call) {
-    return failureOf(call).kind();
+  private static Class<?> kindOf(CompletableFuture<byte[]> call) {
+    return failureOf(call).getClass();
   }
 
   private static PeerException failureOf(CompletableFuture<byte[]> call) {

@@ -18,7 +18,7 @@ import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PeerChannelTest {
   private static final class WithoutMemory implements PeerChannel.Calls {
@@ -49,8 +49,8 @@ class PeerChannelTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"/chunks/write/ab/1, 429", "/index/write, 503"})
-  void chunksThatFindNoMemoryAreToBeSentAgain(String path, int status) {
+  @ValueSource(strings = {"/chunks/write/ab/1", "/index/write"})
+  void callsThatFindNoMemoryAreToBeSentAgain(String path) {
     var channel =
         new EmbeddedChannel(
             new PeerChannel(new WithoutMemory(), Optional::empty, Duration.ofMinutes(1))) {
@@ -65,7 +65,7 @@ class PeerChannelTest {
 
     channel.writeInbound(call);
 
-    assertEquals(status, channel.<HttpResponse>readOutbound().status().code());
+    assertEquals(429, channel.<HttpResponse>readOutbound().status().code());
     channel.finishAndReleaseAll();
   }
 }

@@ -22,8 +22,9 @@ final class PeerConnectionTest {
     try (var one = new PeerNode(authority, "n1");
         var two = new PeerNode(authority, "n2")) {
       two.server()
-          .register(
-              "/", _ -> CompletableFuture.completedFuture(new Answer.Whole(new byte[received])));
+          .serve(
+              Responders.everywhere(
+                  _ -> CompletableFuture.completedFuture(new Answer.Whole(new byte[received]))));
       var to = PeerNode.member("n2", two.server().port());
       connection.connect(one.tls(), to, Traffic.CHUNKS, 60_000);
       connection.send("POST", to, "/chunks/any", "", new byte[sent]);

@@ -31,7 +31,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class PeerGateTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final List<String> PATHS =
-      List.of("/status", "/layout/x", "/index/zone/z", "/chunks/x", "/admin/x", "/greet/x");
+      List.of(
+          "/status",
+          "/layout/stored/x",
+          "/index/zone/z",
+          "/chunks/x",
+          "/admin/v1",
+          "/index/region/x");
 
   private final Set<String> removed = ConcurrentHashMap.newKeySet();
   private final Set<String> outdated = ConcurrentHashMap.newKeySet();
@@ -48,7 +54,9 @@ final class PeerGateTest {
     called.server().guard(gate);
     called
         .server()
-        .register("/", _ -> CompletableFuture.completedStage(new Answer.Whole(new byte[0])));
+        .serve(
+            Responders.everywhere(
+                _ -> CompletableFuture.completedStage(new Answer.Whole(new byte[0]))));
     PATHS.forEach(this::call);
   }
 
@@ -65,12 +73,19 @@ final class PeerGateTest {
   @Test
   void removedCallerGetsOnlyWhatAJoiningNodeNeeds() {
     removed.add("caller");
-    Traffic.BEFORE_JOINING.forEach(this::call);
-    for (var path : PATHS) {
-      var failure = assertThrows(CompletionException.class, () -> call(path));
-      assertTrue(
-          PeerServer.saysNotAMember(assertInstanceOf(PeerException.class, failure.getCause())),
-          path);
+    List.of(
+            "/ping",
+            "/greet",
+            "/features/level",
+            "/fenced",
+            "/root-key",
+            "/settings",
+            "/index/region")
+        .forEach(this::call);
+    for (var path : Stream.concat(PATHS.stream(), Stream.of("/greet/x")).toList()) {
+      var failure = assertThrows(CompletionException.class, () -> call(path)).getCause();
+      assertInstanceOf(PeerException.NotAdmitted.class, failure, path);
+      assertTrue(failure.getMessage().contains("not a member"), failure.getMessage());
     }
   }
 
@@ -79,11 +94,14 @@ final class PeerGateTest {
     removed.add("called");
     for (var path : PATHS) {
       assertThrows(CompletionException.class, () -> call(path), path);
-      assertThrows(PeerException.class, () -> caller.calls().open(called.member(), path, TIMEOUT));
+      assertThrows(
+          PeerException.class,
+          () -> caller.calls().open(called.member(), path, new byte[0], TIMEOUT));
     }
     assertThrows(CompletionException.class, () -> call("/fenced"));
+    assertThrows(CompletionException.class, () -> call("/greet/x"));
     assertFalse(caller.calls().reachable(called.member()));
-    call(Traffic.GREET);
+    call("/greet");
   }
 
   @ParameterizedTest
@@ -91,14 +109,13 @@ final class PeerGateTest {
   void outdatedNodeLearnsOnlyWhetherItMayTakePart(String node) {
     outdated.add(node);
 
-    call(Traffic.GREET);
-    call(Traffic.LEVEL);
+    call("/greet");
+    call("/features/level");
     call("/fenced");
     for (var path :
         Stream.concat(PATHS.stream(), Stream.of("/index/region", "/root-key")).toList()) {
       var failure = assertThrows(CompletionException.class, () -> call(path), path).getCause();
-      assertEquals(
-          PeerException.Kind.UNREACHED, assertInstanceOf(PeerException.class, failure).kind());
+      assertInstanceOf(PeerException.Unreached.class, failure);
       assertTrue(failure.getMessage().contains("too old for this cluster"), failure.getMessage());
     }
     assertFalse(gate.admits(node), "the ports of Raft and Pekko ask this");
@@ -110,7 +127,7 @@ final class PeerGateTest {
     removed.add("caller");
     outdated.add("called");
 
-    assertDoesNotThrow(() -> call(Traffic.LEVEL));
+    assertDoesNotThrow(() -> call("/features/level"));
     assertDoesNotThrow(() -> call("/fenced"));
   }
 
@@ -125,9 +142,11 @@ final class PeerGateTest {
             });
     try (var server = PeerServer.bind(called.tls(), "127.0.0.1", 0, Duration.ofSeconds(3))) {
       server.guard(gate);
-      server.register("/feed", _ -> CompletableFuture.completedStage(endless));
+      server.serve(new Responder(PeerPath.CHECK, _ -> CompletableFuture.completedStage(endless)));
       try (var feed =
-          caller.calls().open(PeerNode.member("called", server.port()), "/feed", TIMEOUT)) {
+          caller
+              .calls()
+              .open(PeerNode.member("called", server.port()), "/check/", new byte[0], TIMEOUT)) {
         assertEquals(0, feed.read());
         removed.add("caller");
         assertThrows(IOException.class, () -> feed.transferTo(OutputStream.nullOutputStream()));

@@ -54,6 +54,10 @@ public final class PeerNode implements AutoCloseable {
     return server;
   }
 
+  public void serve(PeerPath path, PeerHandler handler) {
+    server.serve(new Responder(path, handler));
+  }
+
   public HttpPeerCalls calls() {
     return calls;
   }

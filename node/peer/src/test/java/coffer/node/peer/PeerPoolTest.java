@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.peer.PeerException.Kind;
 import org.junit.jupiter.api.Test;
 
 final class PeerPoolTest {
@@ -29,7 +28,7 @@ final class PeerPoolTest {
       pool.enter(0);
     }
     var refused = assertThrows(PeerException.class, () -> pool.enter(1));
-    assertEquals(Kind.UNREACHED, refused.kind());
+    assertEquals(PeerException.Unreached.class, refused.getClass());
     assertTrue(pool.busy());
     pool.leave();
     pool.enter(0);

@@ -43,12 +43,12 @@ final class PeerServerTest {
     node = new PeerNode(authority, "n1");
     other = new PeerNode(authority, "n2");
     node.server()
-        .register(
-            "/",
-            call -> {
-              handled.incrementAndGet();
-              return CompletableFuture.completedFuture(new Answer.Whole(call.body()));
-            });
+        .serve(
+            Responders.everywhere(
+                call -> {
+                  handled.incrementAndGet();
+                  return CompletableFuture.completedFuture(new Answer.Whole(call.body()));
+                }));
   }
 
   @AfterEach
@@ -62,11 +62,11 @@ final class PeerServerTest {
       strings = {
         "nonsense, and more of it\r\n\r\n",
         "GET /x\r\n\r\n",
-        "POST /x HTTP/1.1\r\nHost: a\r\nContent-Length: -1\r\n\r\n",
-        "POST /x HTTP/1.1\r\nHost: a\r\nContent-Length: 1\r\nContent-Length: 2\r\n\r\nab",
-        "POST /x HTTP/1.1\r\nHost: a\r\nContent-Length: 9000000\r\n\r\n",
-        "POST /x HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\n1\r\na\r\n0\r\n\r\n",
-        "POST /x HTTP/3.0\r\nHost: a\r\n\r\n",
+        "POST /check/ HTTP/1.1\r\nHost: a\r\nContent-Length: -1\r\n\r\n",
+        "POST /check/ HTTP/1.1\r\nHost: a\r\nContent-Length: 1\r\nContent-Length: 2\r\n\r\nab",
+        "POST /check/ HTTP/1.1\r\nHost: a\r\nContent-Length: 9000000\r\n\r\n",
+        "POST /check/ HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\n1\r\na\r\n0\r\n\r\n",
+        "POST /check/ HTTP/3.0\r\nHost: a\r\n\r\n",
         "\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\r\n\r\n",
       })
   void malformedCallClosesConnection(String request) throws IOException {
@@ -81,7 +81,8 @@ final class PeerServerTest {
   @Test
   void validCallIsHandled() throws IOException {
     var answer =
-        exchange("POST /x HTTP/1.1\r\nHost: a\r\nConnection: close\r\nContent-Length: 2\r\n\r\nab");
+        exchange(
+            "POST /check/ HTTP/1.1\r\nHost: a\r\nConnection: close\r\nContent-Length: 2\r\n\r\nab");
     assertTrue(answer.startsWith("HTTP/1.1 200 OK\r\n"), answer);
     assertTrue(answer.endsWith("\r\n\r\nab"), answer);
     assertFalse(answer.toLowerCase(Locale.ROOT).contains("server:"), answer);
@@ -101,19 +102,20 @@ final class PeerServerTest {
   @Test
   void pipelinedCallClosesConnection() throws IOException {
     var unanswered = new CompletableFuture<Answer>();
-    node.server().register("/slow", call -> unanswered);
-    var one = "POST /slow HTTP/1.1\r\nHost: a\r\nContent-Length: 1\r\n\r\na";
+    node.serve(PeerPath.BACKUP, call -> unanswered);
+    var one = "POST /backup HTTP/1.1\r\nHost: a\r\nContent-Length: 1\r\n\r\na";
     assertEquals("", exchange(one + one));
     unanswered.complete(new Answer.Whole(new byte[0]));
   }
 
   @Test
   void tooLargeHeadIsRejected() throws IOException {
-    var many = "POST /x HTTP/1.1\r\n" + "A: b\r\n".repeat(17) + "Content-Length: 1\r\n\r\na";
+    var many = "POST /check/ HTTP/1.1\r\n" + "A: b\r\n".repeat(17) + "Content-Length: 1\r\n\r\na";
     assertTrue(exchange(many).startsWith("HTTP/1.1 431 "));
     var line = "POST /" + "x".repeat(5_000) + " HTTP/1.1\r\nContent-Length: 1\r\n\r\na";
     assertTrue(exchange(line).startsWith("HTTP/1.1 414 "));
-    var value = "POST /x HTTP/1.1\r\nA: " + "b".repeat(9_000) + "\r\nContent-Length: 1\r\n\r\na";
+    var value =
+        "POST /check/ HTTP/1.1\r\nA: " + "b".repeat(9_000) + "\r\nContent-Length: 1\r\n\r\na";
     assertTrue(exchange(value).startsWith("HTTP/1.1 431 "));
     assertEquals(0, handled.get());
   }
@@ -122,14 +124,15 @@ final class PeerServerTest {
   @ValueSource(
       strings = {
         "",
-        "POST /x HTTP/1.1\r\nHost:",
-        "POST /x HTTP/1.1\r\nContent-Length: 9\r\n\r\nab",
-        "POST /slow HTTP/1.1\r\nContent-Length: 1\r\n\r\na",
+        "POST /check/ HTTP/1.1\r\nHost:",
+        "POST /check/ HTTP/1.1\r\nContent-Length: 9\r\n\r\nab",
+        "POST /backup HTTP/1.1\r\nContent-Length: 1\r\n\r\na",
       })
   void slowCallerIsDisconnected(String request) throws IOException {
     try (var impatient = PeerServer.bind(node.tls(), "127.0.0.1", 0, Duration.ofMillis(300))) {
-      impatient.register("/x", call -> CompletableFuture.failedFuture(new IOException()));
-      impatient.register("/slow", call -> new CompletableFuture<>());
+      impatient.serve(
+          new Responder(PeerPath.CHECK, call -> CompletableFuture.failedFuture(new IOException())));
+      impatient.serve(new Responder(PeerPath.BACKUP, call -> new CompletableFuture<>()));
       assertEquals("", exchange(impatient.port(), request));
     }
   }
@@ -148,8 +151,9 @@ final class PeerServerTest {
       })
   void streamEndsAtASlowOrMalformedCall(String request) throws IOException {
     try (var impatient = PeerServer.bind(node.tls(), "127.0.0.1", 0, Duration.ofSeconds(2))) {
-      impatient.register(
-          "/", _ -> CompletableFuture.completedFuture(new Answer.Whole(new byte[0])));
+      impatient.serve(
+          Responders.everywhere(
+              _ -> CompletableFuture.completedFuture(new Answer.Whole(new byte[0]))));
       try (var socket = connect(impatient.port())) {
         send(socket, "POST /chunks/ HTTP/1.1\r\n" + IncomingStream.HEADER_LINE + "\r\n");
         assertTrue(AnswerHead.read(socket.getInputStream()).streams());

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.peer.PeerException.Kind;
 import coffer.node.peer.PeerHandler.Answer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,19 +51,19 @@ final class PeerStreamTest {
     relay = CountingRelay.to(two.server().port());
     holder = PeerNode.member("n2", relay.port());
     two.server()
-        .register(
-            "/",
-            call -> {
-              if (HOLD.endsWith(call.path())) {
-                holding.release();
-                return held;
-              }
-              handled.add(call.path());
-              return CompletableFuture.completedFuture(
-                  call.path().endsWith("refuse")
-                      ? new Answer.Refused(429, "no room")
-                      : new Answer.Whole(call.body()));
-            });
+        .serve(
+            Responders.everywhere(
+                call -> {
+                  if (HOLD.endsWith(call.tail())) {
+                    holding.release();
+                    return held;
+                  }
+                  handled.add(call.tail());
+                  return CompletableFuture.completedFuture(
+                      call.tail().endsWith("refuse")
+                          ? new Answer.Refused(PeerRefusal.BUSY, "no room")
+                          : new Answer.Whole(call.body()));
+                }));
   }
 
   @AfterEach
@@ -117,17 +116,17 @@ final class PeerStreamTest {
     assertEquals(1, handled.size());
     release();
     assertEquals(0, first.join().length);
-    assertEquals(429, failure(refused).status());
+    assertTrue(PeerRefusal.BUSY.caused(failure(refused)));
     assertArrayEquals(BODY, last.join());
   }
 
   /** Calls of the second kind are served as 0.3.0 serves all: an early one ends the connection. */
   @ParameterizedTest
-  @ValueSource(strings = {"chunks/", "other/"})
+  @ValueSource(strings = {"/chunks/", "/check/"})
   void orderIsKept(String prefix) {
     var stream = one.calls().stream(holder);
     var paths = IntStream.range(0, 100).mapToObj(number -> prefix + number).toList();
-    for (var answer : paths.stream().map(path -> call(stream, "/" + path)).toList()) {
+    for (var answer : paths.stream().map(path -> call(stream, path)).toList()) {
       assertArrayEquals(BODY, answer.join());
     }
     assertEquals(paths, handled);
@@ -139,7 +138,7 @@ final class PeerStreamTest {
     var calls = List.of(call(stream, HOLD), call(stream, ECHO));
     awaitCallsOnTheWire(3);
     held.completeExceptionally(new IllegalStateException("a failure of the handler"));
-    calls.forEach(call -> assertEquals(Kind.UNKNOWN, failure(call).kind()));
+    calls.forEach(call -> assertEquals(PeerException.Unanswered.class, failure(call).getClass()));
     assertArrayEquals(BODY, call(stream, ECHO).join());
   }
 
@@ -148,7 +147,7 @@ final class PeerStreamTest {
     var stream = established();
     two.server().guard(new PeerGate("n1"::equals, _ -> false, _ -> false));
     for (var call : List.of(call(stream, ECHO), call(stream, ECHO))) {
-      assertTrue(PeerServer.saysFenced(failure(call)));
+      assertTrue(PeerRefusal.FENCED.caused(failure(call)));
     }
     assertEquals(1, handled.size());
   }

@@ -26,15 +26,13 @@ final class TimingHeadersTest {
     var authority = PeerNode.authority(folder);
     try (var caller = new PeerNode(authority, "a");
         var called = new PeerNode(authority, "b")) {
-      called
-          .server()
-          .register(
-              "/chunks/",
-              _ -> {
-                Span.begin(Step.ofDrive("", DRIVE, "write")).watch(new CompletableFuture<>());
-                return CompletableFuture.completedStage(
-                    new Answer.Refused(503, RequestScope.currentId()));
-              });
+      called.serve(
+          PeerPath.CHUNKS,
+          _ -> {
+            Span.begin(Step.ofDrive("", DRIVE, "write")).watch(new CompletableFuture<>());
+            return CompletableFuture.completedStage(
+                new Answer.Refused(PeerRefusal.UNAVAILABLE, RequestScope.currentId()));
+          });
       var failure =
           RequestScope.call(
                   new RequestScope("0123456789ABCDEF", timeline),

@@ -12,24 +12,30 @@ import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
-import coffer.node.peer.PeerHandler;
-import coffer.node.peer.PeerServer;
+import coffer.node.peer.PeerPath;
+import coffer.node.peer.PeerRefusal;
+import coffer.node.peer.Responder;
+import coffer.node.peer.route.BodyCodec;
+import coffer.node.peer.route.RequestCodec;
+import coffer.node.peer.route.StreamRoute;
 import coffer.stage.Reason;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * The forwarding of calls between nodes, whose certificates vouch for the caller. Every answer is
  * sent as a stream, so that a call may take any time and yet a node that hangs is noticed.
  */
 public record PeerForwarding(Members members, PeerCalls calls) implements AdminNodes {
-  /** The path of calls between nodes. */
-  public static final String PATH = "/admin/v1";
-
-  private static final Duration SILENCE_MAX = Duration.ofSeconds(15);
+  private static final StreamRoute<AdminRequest> FORWARD =
+      new StreamRoute<>(
+          PeerPath.ADMIN,
+          RequestCodec.inBody(
+              new BodyCodec<>(
+                  AdminJson::bytes, body -> AdminJson.output(body, AdminRequest.class))),
+          Duration.ofSeconds(15));
 
   @Override
   public AdminNode self() {
@@ -60,7 +66,7 @@ public record PeerForwarding(Members members, PeerCalls calls) implements AdminN
   static AdminReader send(PeerCalls calls, Member member, AdminRequest request) {
     var name = "node " + node(member).name();
     try {
-      var answer = calls.open(member, PATH, AdminJson.bytes(request), SILENCE_MAX);
+      var answer = FORWARD.open(calls, member, request);
       return LineReader.of(answer, answer, name);
     } catch (IOException failed) {
       throw AdminException.unreachable(name + " does not answer: " + Reason.of(failed));
@@ -70,30 +76,28 @@ public record PeerForwarding(Members members, PeerCalls calls) implements AdminN
   }
 
   static AdminException refusal(String name, PeerException failed) {
-    return switch (failed.kind()) {
-      case UNREACHED ->
+    return switch (failed) {
+      case PeerException.Unreached _ ->
           AdminException.unreachable(name + " is down or cannot be reached: " + Reason.of(failed));
-      case UNKNOWN ->
+      case PeerException.Unanswered _, PeerException.Unreadable _ ->
           AdminException.unreachable(
               name + " did not answer, and may have carried out the call: " + Reason.of(failed));
-      case REFUSED ->
-          PeerServer.saysNoHandler(failed)
+      case PeerException.Refused refused ->
+          refused.refusal() == PeerRefusal.STARTING
               ? AdminException.unavailable(name + " is still starting")
               : AdminException.unavailable(name + " refuses the call: " + Reason.of(failed));
     };
   }
 
-  /** The handler of the calls that other nodes forward. */
-  public static PeerHandler handler(AdminApi api) {
-    return call ->
-        CompletableFuture.completedFuture(
-            new PeerHandler.Answer.Streamed(
-                out -> {
-                  var request = AdminJson.output(call.body(), AdminRequest.class);
-                  try (var answer = api.fromPeer(request, call.caller().node())) {
-                    write(answer.read(), answer, out);
-                  }
-                }));
+  /** The answers to the calls that other nodes forward. */
+  public static Responder responder(AdminApi api) {
+    return FORWARD.answerNow(
+        (caller, request) ->
+            out -> {
+              try (var answer = api.fromPeer(request, caller.node())) {
+                write(answer.read(), answer, out);
+              }
+            });
   }
 
   /** Writes the parts of an answer as lines, up to its last. Blocks. */

@@ -9,7 +9,6 @@ import coffer.node.index.ObjectIndex;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerGate;
-import coffer.node.peer.PeerHandler.Answer;
 import coffer.node.peer.PeerServer;
 import coffer.node.peer.tls.NodeTls;
 import coffer.stage.Reason;
@@ -104,9 +103,7 @@ public final class ZoneCluster implements BucketActors, AutoCloseable {
   void joinZone(PeerServer server, PeerCalls calls, Members members, Workers workers, Pace pace) {
     var others = new ZoneSurvey(members, calls);
     survey = Optional.of(others);
-    server.register(
-        ZoneSurvey.PATH,
-        _ -> CompletableFuture.completedFuture(new Answer.Whole(state().encode())));
+    server.serve(ZoneSurvey.STATE.answerNow((_, _) -> state()));
     var worker = workers.add("membership in the zone", new Membership(others, pace)::round);
     membership = Optional.of(worker);
     worker.retrying(pace.round).wake();

@@ -6,33 +6,45 @@ import coffer.audit.AuditQuery;
 import coffer.audit.AuditShelf;
 import coffer.audit.AuditStep;
 import coffer.audit.HeldLog;
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
-import coffer.node.peer.PeerHandler;
-import coffer.node.peer.PeerHandler.Answer;
-import coffer.node.peer.PeerServer;
+import coffer.node.peer.PeerPath;
+import coffer.node.peer.PeerRefusal;
+import coffer.node.peer.Responder;
 import coffer.node.peer.level.ClusterLevel;
 import coffer.node.peer.level.FeatureLevel;
+import coffer.node.peer.route.BodyCodec;
+import coffer.node.peer.route.Nothing;
+import coffer.node.peer.route.PeerRoute;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The calls to the audit logs on other nodes, and the answers to theirs. */
 final class AuditCalls {
-  private static final String SEARCH = "/audit";
-  private static final String LOGS = "/held-audit-logs";
-  private static final String READ = "/held-audit-bytes";
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  private static final PeerRoute<Nothing, Logs> LOGS =
+      new PeerRoute<>(
+          PeerPath.LIST_AUDIT_LOGS, BodyCodec.EMPTY, BodyCodec.json(Logs.class), TIMEOUT);
+
+  private static final PeerRoute<Part, byte[]> READ =
+      new PeerRoute<>(
+          PeerPath.READ_AUDIT_LOG, BodyCodec.json(Part.class), BodyCodec.BYTES, TIMEOUT);
+
+  private static final PeerRoute<Question, AuditStep> SEARCH =
+      new PeerRoute<>(
+          PeerPath.SEARCH_AUDIT_LOG,
+          BodyCodec.json(Question.class),
+          BodyCodec.json(AuditStep.class),
+          TIMEOUT);
 
   private final Members members;
   private final PeerCalls calls;
@@ -58,16 +70,13 @@ final class AuditCalls {
     this.calls = calls;
   }
 
-  /** The handlers for the calls of other nodes, by path. */
-  static Map<String, PeerHandler> handlers(AuditShelf own) {
-    return Map.of(
-        LOGS,
-        _ -> own.logs().thenApply(logs -> new Answer.Whole(json(new Logs(logs)))),
-        READ,
-        handler(
-            Part.class, part -> own.read(part.log(), part.file(), part.offset(), part.length())),
-        SEARCH,
-        handler(Question.class, question -> search(own, question).thenApply(AuditCalls::json)));
+  /** The answers to the calls of other nodes. */
+  static List<Responder> responders(AuditShelf own) {
+    return List.of(
+        LOGS.answerLater((_, _) -> own.logs().thenApply(Logs::new)),
+        READ.answerLater(
+            (_, part) -> own.read(part.log(), part.file(), part.offset(), part.length())),
+        SEARCH.answerLater((_, question) -> search(own, question)));
   }
 
   private static CompletionStage<AuditStep> search(AuditShelf own, Question question) {
@@ -75,19 +84,6 @@ final class AuditCalls {
     return log == null
         ? own.searchOwn(question.query(), question.from())
         : own.search(log, question.query(), question.from());
-  }
-
-  private static <T> PeerHandler handler(
-      Class<T> type, Function<T, CompletionStage<byte[]>> answer) {
-    return call -> {
-      T question;
-      try {
-        question = StatusPage.parse(call.body(), type);
-      } catch (IllegalArgumentException malformed) {
-        return CompletableFuture.completedFuture(new Answer.Refused(400, "not a question"));
-      }
-      return answer.apply(question).thenApply(Answer.Whole::new);
-    };
   }
 
   /** All nodes by id. */
@@ -113,12 +109,11 @@ final class AuditCalls {
   private record Peer(Member member, PeerCalls calls, boolean upgraded) implements AuditHolder {
     @Override
     public CompletionStage<List<HeldLog>> logs() {
-      return calls
-          .call(member, LOGS, new byte[0], TIMEOUT)
-          .thenApply(answer -> StatusPage.parse(answer, Logs.class).logs())
+      return LOGS.ask(calls, member, Nothing.NOTHING)
+          .thenApply(Logs::logs)
           .exceptionallyCompose(
               failure ->
-                  !upgraded && PeerServer.saysNoHandler(failure)
+                  !upgraded && PeerRefusal.STARTING.caused(failure)
                       ? CompletableFuture.completedStage(
                           List.of(HeldLog.ofEarlierRelease(member.nodeId())))
                       : CompletableFuture.failedStage(failure));
@@ -126,19 +121,13 @@ final class AuditCalls {
 
     @Override
     public CompletionStage<byte[]> read(String log, long file, long offset, int length) {
-      return calls.call(member, READ, json(new Part(log, file, offset, length)), TIMEOUT);
+      return READ.ask(calls, member, new Part(log, file, offset, length));
     }
 
     @Override
     public CompletionStage<AuditStep> search(String log, AuditQuery query, String from) {
       var question = new Question(query, from, log.equals(member.nodeId()) ? null : log);
-      return calls
-          .call(member, SEARCH, json(question), TIMEOUT)
-          .thenApply(answer -> StatusPage.parse(answer, AuditStep.class));
+      return SEARCH.ask(calls, member, question);
     }
-  }
-
-  private static byte[] json(Object value) {
-    return StatusPage.json(value).getBytes(StandardCharsets.UTF_8);
   }
 }

@@ -13,7 +13,6 @@ import coffer.node.index.GroupBlobLists;
 import coffer.node.index.IndexNode;
 import coffer.node.index.log.raft.LeadershipTransfer;
 import coffer.node.peer.Members;
-import coffer.node.peer.partition.remote.ListHandler;
 import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.runtime.clock.SteadyClock;
 import coffer.node.runtime.dispatch.SerialExecutor;
@@ -27,7 +26,6 @@ import coffer.node.storage.repair.Healing;
 import coffer.node.storage.repair.HealingSettings;
 import coffer.node.storage.repair.LocalCopies;
 import coffer.node.storage.replica.ChunkCalls;
-import coffer.node.storage.replica.ChunkHandler;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
 import java.nio.file.Path;
@@ -155,11 +153,10 @@ final class ClusterServices implements AutoCloseable {
 
   private void start() {
     var server = peering.server();
-    index.handlers().forEach(server::register);
-
-    healing.handlers().forEach(server::register);
-    server.register("/" + ChunkHandler.PREFIX, blobs.handler());
-    server.register(ListHandler.PATH, GroupBlobLists.handler(index));
+    server.serve(index.responders());
+    server.serve(healing.responders());
+    server.serve(blobs.handler().responder());
+    server.serve(GroupBlobLists.responders(index));
     health.start();
     layouts.start(server);
 
@@ -292,13 +289,13 @@ final class ClusterServices implements AutoCloseable {
   /** Answers backups, also those of other nodes. */
   BackupService backups(Function<BackupService.Others, BackupService> start) {
     var service = start.apply(new BackupService.Others(members, peering.calls()));
-    peering.server().register(BackupService.PATH, service);
+    peering.server().serve(service.responder());
     return service;
   }
 
   /** Lets the other nodes search and copy this node's audit logs, and returns the way to theirs. */
   AuditCalls auditLogs(AuditShelf own) {
-    AuditCalls.handlers(own).forEach(peering.server()::register);
+    peering.server().serve(AuditCalls.responders(own));
     return new AuditCalls(members, peering.calls(), index.level());
   }
 

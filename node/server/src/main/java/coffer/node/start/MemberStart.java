@@ -64,8 +64,8 @@ final class MemberStart {
     stopWith.accept("calls between nodes", peering);
     var rotation =
         new RotationWatch(folder, opened.rootKey(), peering.calls(), clock, opened.workers());
-    peering.server().register(RotationWatch.PATH, rotation);
-    peering.server().register(EssentialSettings.PATH, EssentialSettings.of(opened.settings()));
+    peering.server().serve(rotation.responder());
+    peering.server().serve(EssentialSettings.of(opened.settings()).responder());
     peering.findOthers(restart, opened.workers());
     var admission = rotation.admission();
     peering.requireAdmitted();
@@ -102,26 +102,25 @@ final class MemberStart {
     rotation.start(index, restart);
     var server = peering.server();
     var rootKeys = opened.rootKey().all().stream().map(RootKey::fingerprint).toList();
-    server.registerUnauthenticated(KeyWitness.PATH, new KeyWitness(fence, rootKeys));
-    server.register(
-        Fence.PATH,
+    server.serve(new KeyWitness(fence, rootKeys).responder());
+    server.serve(
         new RemovalNotices(
-            fence,
-            id -> others.members().byId(id).isPresent(),
-            index::lacksMember,
-            () -> index.replicas().getFirst().rows().applied().index(),
-            rootKeys));
-    server.register(
-        RecoveryHandler.PATH,
-        new RecoveryHandler(index, Part.LOG.in(folder.path()), fence, restart));
-    server.registerUnauthenticated(
-        JoinServer.PATH,
+                fence::ids,
+                id -> others.members().byId(id).isPresent(),
+                index::lacksMember,
+                () -> index.replicas().getFirst().rows().applied().index(),
+                rootKeys)
+            .responder());
+    server.serve(
+        new RecoveryHandler(index, Part.LOG.in(folder.path()), fence, restart).responders());
+    server.serve(
         new JoinServer(
-            folder.clusterId(),
-            opened.rootKey(),
-            authority,
-            () -> joinReply(opened, authority, index),
-            clock));
+                folder.clusterId(),
+                opened.rootKey(),
+                authority,
+                () -> joinReply(opened, authority, index),
+                clock)
+            .responder());
     peering.cluster().startBuckets(index.index(), clock);
     return new NodeComponents(
         system,

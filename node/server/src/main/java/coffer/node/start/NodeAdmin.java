@@ -37,12 +37,7 @@ final class NodeAdmin {
   static void serve(
       AdminApi api, Path data, NodeComponents base, BiConsumer<String, AutoCloseable> stopWith) {
     base.others()
-        .ifPresent(
-            others ->
-                others
-                    .peering()
-                    .server()
-                    .register(PeerForwarding.PATH, PeerForwarding.handler(api)));
+        .ifPresent(others -> others.peering().server().serve(PeerForwarding.responder(api)));
     AdminSocket.listen(data, api).ifPresent(socket -> stopWith.accept("admin socket", socket));
     stopWith.accept("admin API", api);
   }

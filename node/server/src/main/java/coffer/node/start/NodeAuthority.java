@@ -53,7 +53,7 @@ final class NodeAuthority {
               others.members(),
               others.peering().calls(),
               Runnable::run);
-      others.peering().server().register(RotationMember.PATH, member);
+      others.peering().server().serve(member.responder());
       local = () -> Optional.of(member);
     } else {
       var self =

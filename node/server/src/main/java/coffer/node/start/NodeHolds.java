@@ -29,7 +29,7 @@ final class NodeHolds {
             cluster.members(),
             cluster.peering().calls(),
             System::nanoTime);
-    cluster.peering().server().register(ClusterHolds.PATH, all);
+    cluster.peering().server().serve(all.responder());
     workers.every(ReadHolds.REVIEW_INTERVAL, "asking silent nodes for read holds", all::review);
     return all;
   }

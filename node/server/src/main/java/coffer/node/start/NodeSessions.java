@@ -34,7 +34,7 @@ record NodeSessions(IndexNode index, Members members, PeerCalls calls, SessionNo
     Supplier<CompletionStage<Void>> flush = () -> others.map(ClusterServices::flushed).orElse(DONE);
     var own = new LocalSessions(base.buckets(), revocations, flush, clock);
     var peering = others.map(ClusterServices::peering);
-    peering.ifPresent(of -> of.server().register(RemoteSessions.PATH, RemoteSessions.handler(own)));
+    peering.ifPresent(of -> of.server().serve(RemoteSessions.responders(own)));
     var calls =
         new DispatchedPeerCalls(
             peering.<PeerCalls>map(PeerEndpoint::calls).orElse(PeerCalls.NONE),

@@ -4,7 +4,7 @@ import coffer.node.cluster.ZoneCluster;
 import coffer.node.cluster.discovery.Discovery;
 import coffer.node.cluster.discovery.Greetings;
 import coffer.node.cluster.recover.Fence;
-import coffer.node.cluster.status.ClusterStatusSource;
+import coffer.node.cluster.status.StatusRoutes;
 import coffer.node.config.ClusterSettings;
 import coffer.node.config.DataFolder;
 import coffer.node.config.DataFolder.Place;
@@ -25,6 +25,7 @@ import coffer.node.peer.RevocableTls;
 import coffer.node.peer.RoutineCalls;
 import coffer.node.peer.level.ClusterLevel;
 import coffer.node.peer.level.LevelCalls;
+import coffer.node.peer.route.Nothing;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.peer.tls.NodeName;
 import coffer.node.peer.tls.NodeTls;
@@ -140,9 +141,9 @@ final class PeerEndpoint implements AutoCloseable {
       throw ListenFailure.of(host, port, failed);
     }
     server.guard(gate);
-    server.register(Fence.PATH, fence);
+    server.serve(fence.responder());
     // Before the index runs: a member that was refused for its release must be seen upgraded.
-    server.register(LevelCalls.PATH, new LevelCalls());
+    server.serve(LevelCalls.responders());
     var url = (settings.tls() ? "https://" : "http://") + settings.host() + ":" + settings.port();
     var self =
         new Member(
@@ -174,7 +175,7 @@ final class PeerEndpoint implements AutoCloseable {
             level,
             settings.cluster().flatMap(ClusterSettings::join).filter(_ -> taken.isEmpty()),
             settings.upkeep().keptLogBytes());
-    server.register(Greetings.PATH, peering.greetings);
+    server.serve(peering.greetings.responder());
     peering.calls.guard(gate);
     return peering;
   }
@@ -289,7 +290,7 @@ final class PeerEndpoint implements AutoCloseable {
     long deadline = System.nanoTime() + ANNOUNCED_MAX.toNanos();
     while (System.nanoTime() - deadline < 0) {
       for (var member : ofZone()) {
-        if (succeeds(calls.call(member, ClusterStatusSource.PATH, new byte[0], CALL_MAX))) {
+        if (succeeds(StatusRoutes.PLAIN.within(CALL_MAX).ask(calls, member, Nothing.NOTHING))) {
           return true;
         }
       }

@@ -81,16 +81,16 @@ final class Refill {
 
   /** A replica with another history is never refilled: it may alone have acknowledged writes. */
   private IndexNode compared(Supplier<IndexNode> opening) {
-    peering.server().register(GroupHistories.PATH, GroupHistories.OPENING);
+    peering.server().serve(GroupHistories.OPENING);
     IndexNode index;
     try {
       index = opening.get();
     } catch (RuntimeException failed) {
-      peering.server().register(GroupHistories.PATH, GroupHistories.UNOPENED);
+      peering.server().serve(GroupHistories.UNOPENED);
       throw failed;
     }
     var histories = index.histories().orElseThrow();
-    peering.server().register(GroupHistories.PATH, histories);
+    peering.server().serve(histories.responder());
     try {
       var outvoted = histories.start();
       if (!outvoted.isEmpty()) {

@@ -1,16 +1,19 @@
 package coffer.node.upgrade;
 
-import coffer.node.cluster.status.ClusterStatusSource;
 import coffer.node.cluster.status.LevelStatus;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.StartException;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
+import coffer.node.peer.PeerPath;
 import coffer.node.peer.level.FeatureLevel;
+import coffer.node.peer.route.BodyCodec;
+import coffer.node.peer.route.Nothing;
+import coffer.node.peer.route.PeerReply;
+import coffer.node.peer.route.PeerRoute;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,8 +22,10 @@ import org.jspecify.annotations.Nullable;
  * coffer.node.peer.PeerGate}.
  */
 public final class PeerReleases {
-  /** Enough for the first handshake of a JVM that starts on a busy machine. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  /** The timeout is enough for the first handshake of a JVM that starts on a busy machine. */
+  private static final PeerRoute<Nothing, Release> RELEASE =
+      new PeerRoute<>(
+          PeerPath.STATUS, BodyCodec.EMPTY, BodyCodec.json(Release.class), Duration.ofSeconds(10));
 
   /** The part of a node's status that tells its release. The first releases lack it. */
   private record Release(@Nullable LevelStatus level) {}
@@ -34,19 +39,14 @@ public final class PeerReleases {
    * @throws StartException naming a node that this one cannot work with
    */
   public static void requireSupported(List<Member> others, PeerCalls calls, String advice) {
-    var asked = others.stream().map(other -> objection(other, calls)).toList();
-    var objection = asked.stream().flatMap(answer -> answer.join().stream()).findFirst();
-    if (objection.isPresent()) {
-      throw new StartException(objection.get() + ". " + advice);
+    for (var reply : RELEASE.askAll(calls, others, Nothing.NOTHING).join().all()) {
+      if (reply instanceof PeerReply.Answered<Release>(var node, var release)) {
+        var objection = objection(node, release.level());
+        if (objection.isPresent()) {
+          throw new StartException(objection.get() + ". " + advice);
+        }
+      }
     }
-  }
-
-  private static CompletableFuture<Optional<String>> objection(Member other, PeerCalls calls) {
-    return calls
-        .call(other, ClusterStatusSource.PATH, new byte[0], TIMEOUT)
-        .thenApply(answer -> objection(other, StatusPage.parse(answer, Release.class).level()))
-        .exceptionally(_ -> Optional.empty())
-        .toCompletableFuture();
   }
 
   private static Optional<String> objection(Member other, @Nullable LevelStatus level) {

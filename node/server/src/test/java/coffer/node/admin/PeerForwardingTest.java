@@ -73,7 +73,7 @@ final class PeerForwardingTest {
 
   @Test
   void streamEndsOnTheOtherNodeWhenTheClientLeaves() throws InterruptedException {
-    far.server().register(PeerForwarding.PATH, PeerForwarding.handler(farApi));
+    far.server().serve(PeerForwarding.responder(farApi));
     assertEquals("n2", client.call(AdminApi.NODES).self());
     var seen = new ArrayList<String>();
     client.follow(WATCH, AdminRoute.NONE, seen::isEmpty, seen::add);
@@ -83,7 +83,7 @@ final class PeerForwardingTest {
 
   @Test
   void streamOfANodeThatGoesAwayFails() {
-    far.server().register(PeerForwarding.PATH, PeerForwarding.handler(farApi));
+    far.server().serve(PeerForwarding.responder(farApi));
     var failure =
         assertThrows(
             AdminException.class,

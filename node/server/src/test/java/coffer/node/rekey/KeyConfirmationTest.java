@@ -47,7 +47,7 @@ final class KeyConfirmationTest {
         var client = AdminClient.ofFolder(folder)) {
       assertFalse(rotatesEverywhere(client), "the peer is starting");
 
-      far.server().register(PeerForwarding.PATH, PeerForwarding.handler(farApi));
+      far.server().serve(PeerForwarding.responder(farApi));
       assertTrue(rotatesEverywhere(client));
 
       far.server().close();

@@ -14,13 +14,12 @@ import coffer.logfile.Rotation;
 import coffer.node.peer.FakePeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
-import coffer.node.peer.PeerException;
-import coffer.node.peer.PeerHandler;
-import coffer.node.peer.PeerHandler.Answer;
+import coffer.node.peer.PeerPath;
+import coffer.node.peer.Responder;
+import coffer.node.peer.Responders;
 import coffer.node.peer.level.ClusterLevel;
 import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.level.Levels;
-import coffer.node.peer.tls.NodeName;
 import coffer.worker.Workers;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +46,7 @@ final class AuditCallsTest {
 
   @TempDir private Path folder = Path.of("");
   private final List<Member> members = new ArrayList<>(NODES);
-  private final Map<String, Map<String, PeerHandler>> handlers = new ConcurrentHashMap<>();
+  private final Map<String, List<Responder>> handlers = new ConcurrentHashMap<>();
   private final ClusterLevel level = new ClusterLevel();
   private final Workers workers = new Workers();
 
@@ -76,20 +75,21 @@ final class AuditCallsTest {
   private record SeenFrom(Member self, List<Member> all) implements Members {}
 
   /** Calls that reach the handlers of other nodes without a network. */
-  private record Direct(Map<String, Map<String, PeerHandler>> nodes) implements FakePeerCalls {
+  private record Direct(Map<String, List<Responder>> nodes) implements FakePeerCalls {
     @Override
     public CompletionStage<byte[]> call(Member to, String path, byte[] body, Duration timeout) {
       var handlers = nodes.get(to.nodeId());
       if (handlers == null) {
         return CompletableFuture.failedFuture(new IllegalStateException("down"));
       }
-      if (!handlers.containsKey(path)) {
-        return CompletableFuture.failedFuture(
-            new PeerException(PeerException.Kind.REFUSED, 503, "no handler for this path"));
-      }
-      var call = new PeerHandler.Call(new NodeName("c", "zone1-az1", "n0"), "", body);
-      return handlers.get(path).handle(call).thenApply(answer -> ((Answer.Whole) answer).body());
+      return Responders.call(handlers, path, body);
     }
+  }
+
+  private static List<Responder> onlySearches(AuditShelf shelf) {
+    return AuditCalls.responders(shelf).stream()
+        .filter(responder -> responder.path() == PeerPath.SEARCH_AUDIT_LOG)
+        .toList();
   }
 
   private NodeAuditLogs first(AuditShelf own) {
@@ -117,7 +117,7 @@ final class AuditCallsTest {
   void eventsOfANodeAreFoundUnlessItIsSilentAndAfterItsRemoval() throws Exception {
     try (var logs = first(log(0));
         var other = log(1)) {
-      handlers.put("n1", AuditCalls.handlers(other));
+      handlers.put("n1", AuditCalls.responders(other));
       assertEquals(ALL, find(logs));
       workers.once("copy", logs::copy).runNow(Duration.ofSeconds(30));
       handlers.clear();
@@ -134,7 +134,7 @@ final class AuditCallsTest {
     level.become(Levels.NONE.with("n1", FeatureLevel.OWN.number()));
     try (var logs = first(log(0));
         var other = log(1)) {
-      handlers.put("n1", Map.of("/audit", AuditCalls.handlers(other).get("/audit")));
+      handlers.put("n1", onlySearches(other));
       var failed = assertThrows(CompletionException.class, () -> find(logs));
       assertTrue(String.valueOf(failed.getMessage()).contains("node n1"));
     }
@@ -144,7 +144,7 @@ final class AuditCallsTest {
   void nodeOfAnEarlierReleaseIsSearched() throws Exception {
     try (var logs = first(log(0));
         var other = log(1)) {
-      handlers.put("n1", Map.of("/audit", AuditCalls.handlers(other).get("/audit")));
+      handlers.put("n1", onlySearches(other));
       workers.once("copy", logs::copy).runNow(Duration.ofSeconds(30));
       assertEquals(ALL, find(logs));
     }

@@ -9,6 +9,7 @@ import coffer.node.config.StartException;
 import coffer.node.peer.FakePeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
+import coffer.node.peer.PeerRefusal;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
@@ -27,8 +28,7 @@ final class EssentialSettingsTest {
     public CompletionStage<byte[]> call(Member to, String path, byte[] body, Duration timeout) {
       var region = byNode.get(to.nodeId());
       if (region == null) {
-        return CompletableFuture.failedFuture(
-            new PeerException(PeerException.Kind.REFUSED, 503, "no handler for this path"));
+        return CompletableFuture.failedFuture(PeerException.of(PeerRefusal.STARTING, ""));
       }
       var json = StatusPage.json(new EssentialSettings(Map.of("region", region)));
       return CompletableFuture.completedFuture(json.getBytes(StandardCharsets.UTF_8));

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.cluster.status.ClusterStatusSource;
 import coffer.node.cluster.status.LevelStatus;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.StartException;
 import coffer.node.peer.PeerHandler;
 import coffer.node.peer.PeerNode;
+import coffer.node.peer.PeerPath;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,9 +29,7 @@ final class PeerReleasesTest {
     try (var own = new PeerNode(authority, "own");
         var other = new PeerNode(authority, "other")) {
       var answer = new PeerHandler.Answer.Whole(status.getBytes(StandardCharsets.UTF_8));
-      other
-          .server()
-          .register(ClusterStatusSource.PATH, _ -> CompletableFuture.completedStage(answer));
+      other.serve(PeerPath.STATUS, _ -> CompletableFuture.completedStage(answer));
       PeerReleases.requireSupported(
           List.of(PeerNode.member("down", 1), other.member()), own.calls(), "Upgrade it");
     }

@@ -2,7 +2,6 @@ package coffer.node.index.checkpoint;
 
 import coffer.node.index.database.IndexRows;
 import coffer.node.index.database.RowCache;
-import coffer.node.index.database.SnapshotHandler;
 import coffer.node.index.log.LogGroup;
 import coffer.node.index.log.LogMembers;
 import coffer.node.index.log.LogPeer;
@@ -77,7 +76,7 @@ final class ReplicaMain {
             raft, Map.of(GROUP, group), transport, new Workers(), ReplicaMain::shorten);
     log = logs.replicatedLog(GROUP);
     transfers.start(logs, new Workers());
-    peer.server().register(SnapshotHandler.PATH, transfers);
+    peer.server().serve(transfers.responders());
   }
 
   private static List<Member> members(List<String> others, Optional<String> leader) {

@@ -3,6 +3,8 @@ package coffer.node.storage;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler;
+import coffer.node.peer.PeerPath;
+import coffer.node.peer.Responder;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.Code;
@@ -22,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -73,7 +76,7 @@ public final class MemoryCluster {
     public final List<String> suspected = new ArrayList<>();
 
     /** By the prefix of their paths. */
-    public final Map<String, PeerHandler> handlers = new HashMap<>();
+    public final Map<PeerPath, PeerHandler> handlers = new EnumMap<>(PeerPath.class);
 
     public boolean down;
 
@@ -100,8 +103,12 @@ public final class MemoryCluster {
       member = new Member(id, zone, "h", 1, "r", Member.State.ACTIVE, "");
       disk.drives = drives;
       DamageReports reports = (piece, _) -> suspected.add(piece);
-      handlers.put(MemoryNetwork.CHUNKS, new ChunkHandler(disk, reports, time::nanoTime, 64 << 20));
+      handlers.put(PeerPath.CHUNKS, new ChunkHandler(disk, reports, time::nanoTime, 64 << 20));
       blobs = transfers.blobStore(disk, calls, this, reports);
+    }
+
+    public void serve(List<Responder> responders) {
+      responders.forEach(responder -> handlers.put(responder.path(), responder.handler()));
     }
 
     @Override
@@ -139,7 +146,7 @@ public final class MemoryCluster {
     public void timeOut() {
       var calls = List.copyOf(hanging);
       hanging.clear();
-      var timeout = new PeerException(PeerException.Kind.UNKNOWN, 0, "timed out");
+      var timeout = new PeerException.Unanswered("timed out");
       calls.forEach(call -> call.completeExceptionally(timeout));
     }
   }

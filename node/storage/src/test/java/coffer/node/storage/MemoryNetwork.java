@@ -4,10 +4,11 @@ import coffer.node.peer.FakePeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler;
+import coffer.node.peer.PeerPath;
+import coffer.node.peer.PeerRefusal;
 import coffer.node.peer.PeerStream;
-import coffer.node.peer.tls.NodeName;
+import coffer.node.peer.Responders;
 import coffer.node.storage.MemoryCluster.Node;
-import coffer.node.storage.replica.ChunkHandler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,7 @@ import java.util.function.BiConsumer;
 
 /** The calls between the nodes of a {@link MemoryCluster}. They run on the caller's thread. */
 public final class MemoryNetwork implements FakePeerCalls {
-  static final String CHUNKS = "/" + ChunkHandler.PREFIX;
+  static final String CHUNKS = PeerPath.CHUNKS.text();
 
   /** The calls for chunks so far, without their prefix. */
   public final List<String> paths = new ArrayList<>();
@@ -29,8 +30,8 @@ public final class MemoryNetwork implements FakePeerCalls {
   /** The same after the answer has been made, but before the caller gets it. */
   public BiConsumer<Node, String> answered = (_, _) -> {};
 
-  /** The text with which starting nodes refuse the calls that they do not serve yet. */
-  public String refusal = "no handler for this path";
+  /** How starting nodes refuse the calls that they do not serve yet. */
+  public PeerRefusal refusal = PeerRefusal.STARTING;
 
   private final MemoryCluster cluster;
 
@@ -73,10 +74,11 @@ public final class MemoryNetwork implements FakePeerCalls {
 
   private CompletionStage<byte[]> deliver(Member to, String whole, byte[] body) {
     var node = cluster.node(to.nodeId());
-    var prefix = whole.substring(0, whole.indexOf('/', 1) + 1);
-    var path = whole.substring(prefix.length());
+    var route = PeerPath.of(whole).orElseThrow();
+    var tail = whole.substring(route.text().length());
+    var path = whole.substring(whole.indexOf('/', 1) + 1);
     beforeCall.accept(node, path);
-    var failure = failure(node, prefix, path);
+    var failure = failure(node, route, path);
     if (failure.isPresent()) {
       return CompletableFuture.failedFuture(failure.get());
     }
@@ -87,41 +89,31 @@ public final class MemoryNetwork implements FakePeerCalls {
       turn.complete(null);
     }
     // The body is read only in the call's turn, as by a slow connection.
-    var caller = new NodeName("c", "z", "n");
+
     var answer =
         turn.thenCompose(
                 _ ->
                     node.handlers
-                        .get(prefix)
-                        .handle(new PeerHandler.Call(caller, path, body.clone())))
-            .thenApply(MemoryNetwork::body);
+                        .get(route)
+                        .handle(new PeerHandler.Call(Responders.SOME_NODE, tail, body.clone())))
+            .thenApply(Responders::body);
     answered.accept(node, path);
     return answer;
   }
 
-  private Optional<PeerException> failure(Node node, String prefix, String path) {
+  private Optional<PeerException> failure(Node node, PeerPath route, String path) {
     if (node.down) {
-      return Optional.of(new PeerException(PeerException.Kind.UNREACHED, 0, "down"));
+      return Optional.of(new PeerException.Unreached("down"));
     }
-    if (!node.handlers.containsKey(prefix) || (node.starting && !prefix.equals(CHUNKS))) {
-      return Optional.of(refused(503, refusal));
+    if (!node.handlers.containsKey(route) || (node.starting && route != PeerPath.CHUNKS)) {
+      return Optional.of(PeerException.of(refusal, ""));
     }
 
     if (node.busy.test(path)) {
-      return Optional.of(refused(429, "refused"));
+      return Optional.of(PeerException.of(PeerRefusal.BUSY, "refused"));
     }
-    return node.refuses.test(path) ? Optional.of(refused(503, "storage")) : Optional.empty();
-  }
-
-  private static byte[] body(PeerHandler.Answer answer) {
-    return switch (answer) {
-      case PeerHandler.Answer.Whole(var bytes) -> bytes;
-      case PeerHandler.Answer.Refused(var status, var message) -> throw refused(status, message);
-      case PeerHandler.Answer.Streamed _ -> throw new IllegalStateException("a streamed answer");
-    };
-  }
-
-  private static PeerException refused(int status, String message) {
-    return new PeerException(PeerException.Kind.REFUSED, status, message);
+    return node.refuses.test(path)
+        ? Optional.of(PeerException.of(PeerRefusal.UNAVAILABLE, "storage"))
+        : Optional.empty();
   }
 }

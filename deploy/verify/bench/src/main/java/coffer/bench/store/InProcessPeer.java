@@ -1,11 +1,9 @@
 package coffer.bench.store;
 
+import coffer.node.peer.LoopbackCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
-import coffer.node.peer.PeerHandler;
-import coffer.node.peer.PeerHandler.Answer;
-import coffer.node.peer.tls.NodeName;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.node.storage.replica.ChunkHandler;
 import java.io.IOException;
@@ -18,12 +16,12 @@ import java.util.concurrent.CompletionStage;
 final class InProcessPeer implements PeerCalls, Members {
   private static final Member SELF = member("1");
   private static final Member PEER = member("2");
-  private static final NodeName CALLER = new NodeName("bench", SELF.zone(), SELF.nodeId());
 
-  private final ChunkHandler chunks;
+  private final PeerCalls chunks;
 
   InProcessPeer(LocalBlobs disk) {
-    chunks = ChunkHandler.over(disk, (blobId, goodNodeId) -> {});
+    chunks =
+        new LoopbackCalls(PEER, List.of(ChunkHandler.over(disk, (_, _) -> {}).responder()), NONE);
   }
 
   private static Member member(String digit) {
@@ -43,20 +41,12 @@ final class InProcessPeer implements PeerCalls, Members {
 
   @Override
   public CompletionStage<byte[]> call(Member to, String path, byte[] body, Duration timeout) {
-    var rest = path.substring(1 + ChunkHandler.PREFIX.length());
-    return chunks
-        .handle(new PeerHandler.Call(CALLER, rest, body))
-        .thenApply(
-            answer -> {
-              if (answer instanceof Answer.Whole(var whole)) {
-                return whole;
-              }
-              throw new IllegalStateException(path + ": " + answer);
-            });
+    return chunks.call(to, path, body, timeout);
   }
 
   @Override
-  public InputStream open(Member to, String path, Duration timeout) throws IOException {
+  public InputStream open(Member to, String path, byte[] body, Duration timeout)
+      throws IOException {
     throw new IOException("chunks are not streamed");
   }
 

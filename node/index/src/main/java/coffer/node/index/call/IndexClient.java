@@ -4,6 +4,7 @@ import coffer.node.index.call.IndexCodec.MalformedCallException;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
+import coffer.node.peer.PeerRefusal;
 import coffer.stage.Backoff;
 import coffer.stage.StageFailure;
 import coffer.stage.Timeouts;
@@ -39,15 +40,10 @@ import org.slf4j.LoggerFactory;
  * applied once.
  */
 public final class IndexClient implements IndexCalls {
-  /** Path prefix of a call; the group's name follows. */
-  public static final String PATH = "/index/";
 
   static final int CALLS_MAX = 4096;
 
   private static final Logger LOG = LoggerFactory.getLogger(IndexClient.class);
-
-  /** After this an attempt is given up, if its node is unreachable or another one leads. */
-  private static final Duration ATTEMPT = Duration.ofMillis(1500);
 
   /**
    * For a leader that is only busy. Giving up costs its connection, and the next attempt begins
@@ -71,8 +67,6 @@ public final class IndexClient implements IndexCalls {
 
   /** Number of nodes tried without a pause. */
   private static final int ROUND_ATTEMPTS = 3;
-
-  private static final Set<Integer> LATER_STATUS = Set.of(404, 408, 421, 429);
 
   /** A scheduler of delayed tasks. */
   @FunctionalInterface
@@ -316,21 +310,23 @@ public final class IndexClient implements IndexCalls {
         }
         encoded = body;
       }
-      var attempt = body.length > SMALL_BYTES ? LONG_ATTEMPT : ATTEMPT;
+      var attempt = body.length > SMALL_BYTES ? LONG_ATTEMPT : IndexRequest.TO_LEADER.timeout();
       var limit = stillLeads(to) ? BUSY_ATTEMPT : attempt;
       var timeout = Duration.ofNanos(Math.min(left, limit.toNanos()));
       var sending =
-          parts.calls().call(to, PATH + group, body, timeout).toCompletableFuture().copy();
+          IndexRequest.TO_LEADER
+              .within(timeout)
+              .ask(parts.calls(), to, new IndexRequest(group, body));
       giveUpOnFormerLeader(to, sending, attempt);
       var _ =
           sending.whenComplete(
               (reply, failure) -> {
                 try {
                   if (failure == null) {
-                    var decoded = IndexCodec.decodeReply(reply);
+
                     leaders.put(group, to);
                     answering.put(group, address(to));
-                    answered(decoded);
+                    answered(reply);
                   } else {
                     failedThere(to, StageFailure.cause(failure));
                   }
@@ -340,8 +336,7 @@ public final class IndexClient implements IndexCalls {
               });
     }
 
-    private void giveUpOnFormerLeader(
-        Member to, CompletableFuture<byte[]> sending, Duration after) {
+    private void giveUpOnFormerLeader(Member to, CompletableFuture<?> sending, Duration after) {
       Timeouts.SHARED.unless(
           sending,
           after.toNanos(),
@@ -349,8 +344,7 @@ public final class IndexClient implements IndexCalls {
             if (stillLeads(to)) {
               giveUpOnFormerLeader(to, sending, RECHECK);
             } else {
-              sending.completeExceptionally(
-                  new PeerException(PeerException.Kind.UNKNOWN, 0, "no answer in time"));
+              sending.completeExceptionally(new PeerException.Unanswered("no answer in time"));
             }
           });
     }
@@ -368,28 +362,32 @@ public final class IndexClient implements IndexCalls {
       leaders.computeIfPresent(
           group, (name, leader) -> address(leader).equals(address(to)) ? null : leader);
       answering.remove(group, address(to));
-      if (!(why instanceof PeerException failed)) {
-        answer.completeExceptionally(why);
-        return;
-      }
-      switch (failed.kind()) {
-        case UNREACHED -> attemptOrPause();
-        case UNKNOWN -> {
+      switch (why) {
+        case PeerException.Unreached _ -> attemptOrPause();
+        case PeerException.Unanswered _ -> {
           timedOutAt = address(to);
           attemptOrPause();
         }
-        case REFUSED -> {
-          if (failed.status() < 500 && !LATER_STATUS.contains(failed.status())) {
-            LOG.error("an index call was refused with status {}", failed.status());
-            answer.completeExceptionally(new StoreException(Failure.INTERNAL));
-            return;
-          }
-          LeaderHint.parse(String.valueOf(failed.getMessage()))
+        case PeerException.Refused refused when isFinal(refused.refusal()) -> {
+          LOG.error("an index call was refused as {}", refused.refusal());
+          answer.completeExceptionally(new StoreException(Failure.INTERNAL));
+        }
+        case PeerException.Refused refused -> {
+          LeaderHint.parse(String.valueOf(refused.getMessage()))
               .filter(hint -> !asked.contains(address(hint)))
               .ifPresent(hint -> leaders.put(group, hint));
           attemptOrPause();
         }
+        default -> answer.completeExceptionally(why);
       }
+    }
+
+    /** Whether every other attempt would be refused too. */
+    private static boolean isFinal(PeerRefusal refusal) {
+      return refusal == PeerRefusal.MALFORMED
+          || refusal == PeerRefusal.TOO_LARGE
+          || refusal == PeerRefusal.FORBIDDEN
+          || refusal == PeerRefusal.FENCED;
     }
 
     private void attemptOrPause() {

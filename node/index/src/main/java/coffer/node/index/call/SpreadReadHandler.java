@@ -1,33 +1,23 @@
 package coffer.node.index.call;
 
-import coffer.node.index.call.IndexCodec.MalformedCallException;
-import coffer.node.peer.PeerHandler;
+import coffer.node.peer.PeerRefusal;
+import coffer.node.peer.RefusalException;
+import coffer.node.peer.Responder;
 import coffer.stage.StageFailure;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
- * The handler of {@code index/<group>/read}, where a follower answers {@link SpreadReads}. Any
- * trouble of its own is refused with 421, after which the caller asks the leader.
+ * A follower's answers to {@link SpreadReads}. After any trouble of its own it refuses, and the
+ * caller asks the leader.
  *
  * @param follower as {@link IndexClient#readFollowing}
- * @param others takes all other paths
  */
 public record SpreadReadHandler(
-    String group,
-    Function<IndexCall.Read, CompletionStage<Optional<IndexReply>>> follower,
-    PeerHandler others)
-    implements PeerHandler {
-  private static final String SUFFIX = "/read";
-  private static final Answer ASK_THE_LEADER = new Answer.Refused(421, "ask the leader");
-
-  static String path(String group) {
-    return IndexClient.PATH + group + SUFFIX;
-  }
+    Function<IndexCall.Read, CompletionStage<Optional<IndexReply>>> follower) {
 
   /** Whether a follower can answer the call. */
   static boolean takes(IndexCall call) {
@@ -37,33 +27,29 @@ public record SpreadReadHandler(
             || call instanceof IndexCall.CheckRoom);
   }
 
-  @Override
-  public CompletionStage<Answer> handle(Call call) {
-    if (!call.path().equals(group + SUFFIX)) {
-      return others.handle(call);
-    }
-    IndexCall sent;
-    try {
-      sent = IndexCodec.decodeCall(call.body()).call();
-    } catch (MalformedCallException malformed) {
-      return CompletableFuture.completedStage(
-          new Answer.Refused(400, String.valueOf(malformed.getMessage())));
-    }
-    if (!(sent instanceof IndexCall.Read read) || !takes(read)) {
-      return CompletableFuture.completedStage(ASK_THE_LEADER);
+  public Responder responder() {
+    return IndexRequest.TO_FOLLOWER.answerLater((_, request) -> answer(request.decode().call()));
+  }
+
+  private CompletionStage<IndexReply> answer(IndexCall call) {
+    if (!(call instanceof IndexCall.Read read) || !takes(read)) {
+      throw askTheLeader();
     }
     return follower
         .apply(read)
-        .thenApply(
-            reply ->
-                reply
-                    .<Answer>map(found -> new Answer.Whole(IndexCodec.encode(found)))
-                    .orElse(ASK_THE_LEADER))
+        .thenApply(reply -> reply.orElseThrow(SpreadReadHandler::askTheLeader))
         .exceptionally(
-            failure ->
-                StageFailure.cause(failure) instanceof StoreException refusal && isAnswer(refusal)
-                    ? IndexHandler.refused(refusal)
-                    : ASK_THE_LEADER);
+            failure -> {
+              if (StageFailure.cause(failure) instanceof StoreException refusal
+                  && isAnswer(refusal)) {
+                return IndexReply.Refused.of(refusal);
+              }
+              throw askTheLeader();
+            });
+  }
+
+  private static RefusalException askTheLeader() {
+    return PeerRefusal.NOT_LEADER.because("ask the leader");
   }
 
   /** Whether the leader would refuse the read in the same way. */

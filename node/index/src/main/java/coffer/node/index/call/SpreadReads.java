@@ -2,6 +2,7 @@ package coffer.node.index.call;
 
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
+import coffer.node.peer.placement.GroupDirectory;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -15,10 +16,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The calls of a node that has no replica of a group. Its reads go to the leader, which needs the
- * fewest messages for them, until they queue up there. Further ones go to the followers, so that
- * one node does not answer the reads of the whole cluster. The leader answers whatever a follower
- * does not. Thread-safe; nothing blocks.
+ * The calls of a node that has no replica of the group on the index nodes. Its reads go to the
+ * leader, which needs the fewest messages for them, until they queue up there. Further ones go to
+ * the followers, so that one node does not answer the reads of the whole cluster. The leader
+ * answers whatever a follower does not. Thread-safe; nothing blocks.
  */
 public final class SpreadReads implements IndexCalls {
   /** So many reads of this node wait for the leader before any goes to a follower. */
@@ -27,9 +28,8 @@ public final class SpreadReads implements IndexCalls {
   /** A follower that has not answered a read gets none for this long. */
   static final Duration REST = Duration.ofMillis(250);
 
-  private static final Duration ATTEMPT = Duration.ofMillis(1500);
+  private static final String GROUP = GroupDirectory.OBJECTS;
 
-  private final String group;
   private final IndexCalls leader;
   private final Supplier<List<Member>> followers;
   private final PeerCalls peers;
@@ -47,12 +47,8 @@ public final class SpreadReads implements IndexCalls {
    * @param nanoTime a monotonic clock
    */
   public SpreadReads(
-      String group,
-      IndexCalls leader,
-      Supplier<List<Member>> followers,
-      PeerCalls peers,
-      LongSupplier nanoTime) {
-    this.group = group;
+      IndexCalls leader, Supplier<List<Member>> followers, PeerCalls peers, LongSupplier nanoTime) {
+
     this.leader = leader;
     this.followers = followers;
     this.peers = peers;
@@ -62,7 +58,7 @@ public final class SpreadReads implements IndexCalls {
   @Override
   public CompletionStage<IndexReply> call(String called, IndexCall call, Duration deadline) {
     // A short deadline leaves no time for a second attempt.
-    if (!called.equals(group)
+    if (!called.equals(GROUP)
         || !SpreadReadHandler.takes(call)
         || deadline.compareTo(DEADLINE) < 0) {
       return leader.call(called, call, deadline);
@@ -88,7 +84,7 @@ public final class SpreadReads implements IndexCalls {
   }
 
   private CompletionStage<IndexReply> askLeader(IndexCall call, Duration deadline) {
-    var answer = leader.call(group, call, deadline);
+    var answer = leader.call(GROUP, call, deadline);
     atLeader.incrementAndGet();
     return answer.whenComplete((_, _) -> atLeader.decrementAndGet());
   }
@@ -97,9 +93,8 @@ public final class SpreadReads implements IndexCalls {
     long begun = nanoTime.getAsLong();
     atFollowers.merge(to.nodeId(), 1, Integer::sum);
     return CompletableFuture.completedStage(call)
-        .thenApply(read -> IndexCodec.encode(read, Optional.empty()))
-        .thenCompose(body -> peers.call(to, SpreadReadHandler.path(group), body, ATTEMPT))
-        .thenApply(IndexCodec::decodeReply)
+        .thenApply(read -> new IndexRequest(GROUP, IndexCodec.encode(read, Optional.empty())))
+        .thenCompose(request -> IndexRequest.TO_FOLLOWER.ask(peers, to, request))
         .whenComplete(
             (_, _) ->
                 atFollowers.computeIfPresent(to.nodeId(), (_, was) -> was > 1 ? was - 1 : null))

@@ -259,8 +259,7 @@ final class Receiver {
         if (source.renew(replica.committed().get().index())) {
           released.add(source.node());
         }
-      } catch (Source.SendsNoFiles earlierRelease) {
-        released.add(source.node());
+
       } catch (IOException failed) {
         Source.requireRunning();
         LOG.debug(

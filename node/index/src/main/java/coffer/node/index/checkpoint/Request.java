@@ -1,5 +1,9 @@
 package coffer.node.index.checkpoint;
 
+import coffer.node.peer.PeerPath;
+import coffer.node.peer.route.RequestCodec;
+import coffer.node.peer.route.StreamRoute;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -8,7 +12,24 @@ import java.util.Optional;
  * /snapshot/v2/<request>/<group>}.
  */
 sealed interface Request {
-  String VERSION = "v2/";
+  StreamRoute<ForGroup> ROUTE =
+      new StreamRoute<>(
+          PeerPath.CHECKPOINT,
+          RequestCodec.inPath(ForGroup::tail, ForGroup::parse),
+          Duration.ofSeconds(30));
+
+  /** A request with the group that it is about. */
+  record ForGroup(Request request, String group) {
+    private String tail() {
+      return request.encode() + "/" + group;
+    }
+
+    private static ForGroup parse(String tail) {
+      int slash = tail.indexOf('/');
+      return new ForGroup(
+          decode(tail.substring(0, slash)).orElseThrow(), tail.substring(slash + 1));
+    }
+  }
 
   /**
    * For an {@link Offer}; the answer is empty if the caller could not verify the rows.

@@ -1,6 +1,5 @@
 package coffer.node.index.checkpoint;
 
-import coffer.node.index.database.SnapshotHandler;
 import coffer.node.index.log.CatchUp;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
@@ -10,7 +9,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.Serial;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -18,12 +16,11 @@ import java.util.concurrent.Executors;
 
 /** Another node's {@link Sender}, as a receiver calls it. Blocks. */
 record Source(Member member, String group, PeerCalls calls) {
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
   private static final int OFFER_BYTES_MAX = 32 << 20;
   private static final String STOPPING = "the node is stopping";
-  private static final int NOT_FOUND = 404;
 
-  /** Thrown for a node that lacks the group, or whose rows could not be verified here. */
+  /** Thrown for a node whose rows could not be verified here. */
   static final class SendsNoFiles extends IOException {
     @Serial private static final long serialVersionUID = 1L;
 
@@ -93,13 +90,10 @@ record Source(Member member, String group, PeerCalls calls) {
   }
 
   private InputStream open(Request request) throws IOException {
-    var path = SnapshotHandler.PATH + Request.VERSION + request.encode() + "/" + group;
     try {
-      return calls.open(member, path, TIMEOUT);
+      return Request.ROUTE.open(calls, member, new Request.ForGroup(request, group));
     } catch (PeerException failed) {
-      throw failed.status() == NOT_FOUND
-          ? new SendsNoFiles(node())
-          : new IOException("node " + node() + ": " + Reason.of(failed), failed);
+      throw new IOException("node " + node() + ": " + Reason.of(failed), failed);
     }
   }
 

@@ -11,10 +11,13 @@ import coffer.node.index.log.ReplicatedLogs;
 import coffer.node.index.log.VoterTerms;
 import coffer.node.index.log.raft.KeptLog;
 import coffer.node.index.log.raft.RatisSettings;
+import coffer.node.peer.Caller;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
-import coffer.node.peer.PeerHandler;
+import coffer.node.peer.PeerHandler.BodyWriter;
+import coffer.node.peer.PeerRefusal;
+import coffer.node.peer.Responder;
 import coffer.stage.Reason;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
@@ -29,21 +32,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The transfers of a node's rows to and from other nodes, for all its groups, and the handler of
- * {@link SnapshotHandler#PATH}. With nodes that send or take no checkpoint files, rows travel as
- * one stream, which cannot be resumed.
+ * The transfers of a node's rows to and from other nodes, for all its groups, and its answers to
+ * theirs. With nodes that send or take no checkpoint files, rows travel as one stream, which cannot
+ * be resumed.
  */
-public final class Transfers implements PeerHandler, AutoCloseable {
+public final class Transfers implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Transfers.class);
-  private static final Duration STREAM_TIMEOUT = Duration.ofSeconds(30);
+
   private static final Duration UPKEEP_PAUSE = Duration.ofSeconds(10);
 
   /** Half of what a purge leaves, since writes go on. */
@@ -156,7 +157,7 @@ public final class Transfers implements PeerHandler, AutoCloseable {
   }
 
   private InputStream stream(String group, Member from) throws IOException {
-    return calls.open(from, SnapshotHandler.PATH + group, STREAM_TIMEOUT);
+    return SnapshotHandler.ROUTE.open(calls, from, group);
   }
 
   /** Where the replacement of a group's damaged rows comes from. */
@@ -184,26 +185,22 @@ public final class Transfers implements PeerHandler, AutoCloseable {
     return groups.values().stream().flatMap(of -> of.receiver.installation().stream()).toList();
   }
 
-  @Override
-  public CompletionStage<Answer> handle(Call call) {
-    return call.path().startsWith(Request.VERSION)
-        ? CompletableFuture.completedStage(
-            answer(call.caller().node(), call.path().substring(Request.VERSION.length())))
-        : streams.handle(call);
+  public List<Responder> responders() {
+    return List.of(streams.responder(), Request.ROUTE.answerNow(this::answer));
   }
 
-  private Answer answer(String node, String path) {
-    int slash = path.indexOf('/');
-    var request = Request.decode(path.substring(0, Math.max(0, slash)));
-    var group = groups.get(path.substring(slash + 1));
-    if (request.isEmpty() || group == null) {
-      return new Answer.Refused(400, "no such request or group");
+  private BodyWriter answer(Caller caller, Request.ForGroup asked) {
+    var group = groups.get(asked.group());
+    if (group == null) {
+      // A caller of release 0.5.0 would take NOT_FOUND for a node that can only send a stream.
+      throw PeerRefusal.MALFORMED.because("no such group here");
     }
-    if (request.get() instanceof Request.Checkpoint wanted
+    if (asked.request() instanceof Request.Checkpoint wanted
         && (group.rows.health().damaged() || group.rows.applied().index() <= wanted.after())) {
-      return new Answer.Refused(503, "the rows here are damaged, or not ahead of the caller's");
+      throw PeerRefusal.UNAVAILABLE.because(
+          "the rows here are damaged, or not ahead of the caller's");
     }
-    return new Answer.Streamed(body -> send(group.sender, node, request.get(), body));
+    return body -> send(group.sender, caller.node(), asked.request(), body);
   }
 
   private static void send(Sender sender, String node, Request request, OutputStream body)

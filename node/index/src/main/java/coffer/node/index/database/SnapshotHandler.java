@@ -1,32 +1,38 @@
 package coffer.node.index.database;
 
-import coffer.node.peer.PeerHandler;
+import coffer.node.peer.PeerPath;
+import coffer.node.peer.PeerRefusal;
+import coffer.node.peer.Responder;
+import coffer.node.peer.route.RequestCodec;
+import coffer.node.peer.route.StreamRoute;
+import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /**
- * The handler of {@code snapshot/<group>}: sends all rows of the group, see {@link RowSnapshot}.
+ * The sender of all rows of a group as one stream; see {@link RowSnapshot}.
+ *
+ * @param groups this node's rows, by group
  */
-public final class SnapshotHandler implements PeerHandler {
-  /** Path prefix of a snapshot; the group's name follows. */
-  public static final String PATH = "/snapshot/";
+public record SnapshotHandler(Map<String, IndexRows> groups) {
+  /** The request is the group's name. */
+  public static final StreamRoute<String> ROUTE =
+      new StreamRoute<>(
+          PeerPath.SNAPSHOT,
+          RequestCodec.inPath(group -> group, group -> group),
+          Duration.ofSeconds(30));
 
-  private final Map<String, IndexRows> groups;
-
-  /**
-   * @param groups this node's rows, by group
-   */
-  public SnapshotHandler(Map<String, IndexRows> groups) {
-    this.groups = Map.copyOf(groups);
+  public SnapshotHandler {
+    groups = Map.copyOf(groups);
   }
 
-  @Override
-  public CompletionStage<Answer> handle(Call call) {
-    var rows = groups.get(call.path());
-    return CompletableFuture.completedStage(
-        rows == null
-            ? new Answer.Refused(404, "no such group here")
-            : new Answer.Streamed(rows::writeSnapshot));
+  public Responder responder() {
+    return ROUTE.answerNow(
+        (_, group) -> {
+          var rows = groups.get(group);
+          if (rows == null) {
+            throw PeerRefusal.NOT_FOUND.because("no such group here");
+          }
+          return rows::writeSnapshot;
+        });
   }
 }

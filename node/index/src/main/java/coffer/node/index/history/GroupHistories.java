@@ -6,7 +6,13 @@ import coffer.node.index.log.raft.RaftFolder;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
-import coffer.node.peer.PeerHandler;
+import coffer.node.peer.PeerPath;
+import coffer.node.peer.PeerRefusal;
+import coffer.node.peer.RefusalException;
+import coffer.node.peer.Responder;
+import coffer.node.peer.route.BodyCodec;
+import coffer.node.peer.route.PeerRoute;
+import coffer.node.peer.route.RequestCodec;
 import coffer.stage.StageFailure;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
@@ -19,7 +25,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -27,30 +32,35 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /**
- * The comparisons of all replicas of a node with those of other nodes, and the handler of theirs.
+ * The comparisons of all replicas of a node with those of other nodes, and its answers to theirs.
  */
-public final class GroupHistories implements PeerHandler, AutoCloseable {
-  /** Path prefix of an inquiry; the group's name follows. */
-  public static final String PATH = "/history/";
+public final class GroupHistories implements AutoCloseable {
+  private static final PeerRoute<GroupInquiry, Testimony> INQUIRE =
+      new PeerRoute<>(
+          PeerPath.HISTORY,
+          new RequestCodec<>(
+              GroupInquiry::group,
+              asked -> asked.inquiry().encode(),
+              (group, body) -> new GroupInquiry(group, Inquiry.decode(body))),
+          new BodyCodec<>(Testimony::encode, Testimony::decode),
+          Duration.ofSeconds(2));
 
-  private static final int TOO_EARLY = 425;
+  /** The answers while the index is being opened; other nodes wait a little for it. */
+  public static final Responder OPENING =
+      INQUIRE.answerNow(
+          (_, _) -> {
+            throw PeerRefusal.OPENING.because("the index is being opened");
+          });
 
-  /** Also the answer of releases without this path. */
-  private static final int UNAVAILABLE = 503;
+  /** The answers of a node that cannot open its index. */
+  public static final Responder UNOPENED =
+      INQUIRE.answerNow(
+          (_, _) -> {
+            throw unable();
+          });
 
-  /** The handler while the index is being opened; other nodes wait a little for it. */
-  public static final PeerHandler OPENING =
-      _ ->
-          CompletableFuture.completedStage(
-              new Answer.Refused(TOO_EARLY, "the index is being opened"));
+  private record GroupInquiry(String group, Inquiry inquiry) {}
 
-  private static final Answer UNABLE =
-      new Answer.Refused(UNAVAILABLE, "the replica is not running");
-
-  /** The handler of a node that cannot open its index. */
-  public static final PeerHandler UNOPENED = _ -> CompletableFuture.completedStage(UNABLE);
-
-  private static final Duration TIMEOUT = Duration.ofSeconds(2);
   private static final Duration PAUSE = Duration.ofMillis(1750);
 
   /** The pause between the rounds of a replica that is not sound. */
@@ -122,21 +132,24 @@ public final class GroupHistories implements PeerHandler, AutoCloseable {
       if (node.isEmpty()) {
         return CompletableFuture.completedFuture(Absent.SILENT);
       }
-      return calls
-          .call(node.get(), PATH + group, inquiry.encode(), TIMEOUT)
-          .<Reply>thenApply(body -> new Given(Testimony.decode(body)))
-          .exceptionally(Remote::absence)
-          .toCompletableFuture();
+      return INQUIRE
+          .ask(calls, node.get(), new GroupInquiry(group, inquiry))
+          .<Reply>thenApply(Given::new)
+          .exceptionally(Remote::absence);
     }
 
     private static Reply absence(Throwable failure) {
-      if (!(StageFailure.cause(failure) instanceof PeerException failed)) {
-        return Absent.SILENT;
-      }
-      return switch (failed.status()) {
-        case TOO_EARLY -> Absent.STARTING;
-        case UNAVAILABLE -> Absent.UNABLE;
-        default -> failed.kind() == PeerException.Kind.UNKNOWN ? Absent.SLOW : Absent.SILENT;
+      return switch (StageFailure.cause(failure)) {
+        case PeerException.Refused refused ->
+            switch (refused.refusal()) {
+              case OPENING -> Absent.STARTING;
+              case UNAVAILABLE, STARTING -> Absent.UNABLE;
+              case BUSY -> Absent.SLOW;
+              default -> Absent.SILENT;
+            };
+        case PeerException.NotAdmitted _ -> Absent.UNABLE;
+        case PeerException.Unanswered _ -> Absent.SLOW;
+        default -> Absent.SILENT;
       };
     }
   }
@@ -192,17 +205,18 @@ public final class GroupHistories implements PeerHandler, AutoCloseable {
     return groups.values().stream().anyMatch(history -> !history.doubts().diverged().isEmpty());
   }
 
-  @Override
-  public CompletionStage<Answer> handle(Call call) {
-    return CompletableFuture.supplyAsync(() -> answer(call), Thread::startVirtualThread)
-        .exceptionally(unread -> UNABLE);
+  public Responder responder() {
+    return INQUIRE
+        .answerBlocking(
+            (_, asked) ->
+                Optional.ofNullable(groups.get(asked.group()))
+                    .flatMap(history -> history.testify(asked.inquiry()))
+                    .orElseThrow(GroupHistories::unable))
+        .refusingFailures(_ -> unable());
   }
 
-  private Answer answer(Call call) {
-    return Optional.ofNullable(groups.get(call.path()))
-        .flatMap(history -> history.testify(Inquiry.decode(call.body())))
-        .<Answer>map(testimony -> new Answer.Whole(testimony.encode()))
-        .orElse(UNABLE);
+  private static RefusalException unable() {
+    return PeerRefusal.UNAVAILABLE.because("the replica is not running");
   }
 
   /** Call before the logs are closed. Blocks. */

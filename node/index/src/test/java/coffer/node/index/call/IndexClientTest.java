@@ -10,6 +10,7 @@ import coffer.node.index.FakeCluster;
 import coffer.node.index.decision.MemberDecisions;
 import coffer.node.index.record.Samples;
 import coffer.node.peer.Member;
+import coffer.node.peer.Responders;
 import coffer.node.peer.placement.PlacedBlob;
 import coffer.store.Failure;
 import coffer.store.StoreException;
@@ -333,17 +334,12 @@ final class IndexClientTest {
   void malformedCallsAreRejectedByHandler() {
     var answer =
         get(
-            cluster
-                .nodes
-                .get(0)
-                .handler
-                .handle(
-                    new coffer.node.peer.PeerHandler.Call(
-                        new coffer.node.peer.tls.NodeName("c", "z", "n"),
-                        "region",
-                        new byte[] {1, 2})));
-    assertEquals(
-        400, assertInstanceOf(coffer.node.peer.PeerHandler.Answer.Refused.class, answer).status());
+            Responders.handle(
+                cluster.nodes.get(0).responders,
+                Responders.SOME_NODE,
+                "/index/region",
+                new byte[] {1, 2}));
+    assertEquals(400, Responders.status(answer));
   }
 
   @Test

@@ -11,8 +11,9 @@ import coffer.node.index.record.Samples;
 import coffer.node.peer.FakePeerCalls;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler.Answer;
-import coffer.node.peer.PeerHandler.Call;
-import coffer.node.peer.tls.NodeName;
+import coffer.node.peer.PeerPath;
+import coffer.node.peer.Responders;
+import coffer.node.peer.placement.GroupDirectory;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.bucket.Bucket;
@@ -39,7 +40,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node without a replica reads from three real ones, of which the first leads. */
 final class SpreadReadsTest {
-  private static final String GROUP = "region";
+  private static final String GROUP = GroupDirectory.OBJECTS;
+
+  /** The one group of the fake cluster, which stands in for it. */
+  private static final String FAKED = "region";
+
   private static final Bucket BUCKET = Samples.bucket("general", 1);
   private static final IndexCall FIND = new IndexCall.FindBucket(BUCKET.name());
 
@@ -73,16 +78,18 @@ final class SpreadReadsTest {
         (group, call, deadline) -> {
           toLeader.incrementAndGet();
           return leaderAnswers.thenCompose(
-              _ -> cluster.nodes.getFirst().client.call(group, call, deadline));
+              _ -> cluster.nodes.getFirst().client.call(FAKED, call, deadline));
         };
     var followers = List.of(FakeCluster.member(1), FakeCluster.member(2));
     FakePeerCalls peers =
         (to, path, body, _) -> {
           int node = followers.indexOf(to) + 1;
           toFollowers.merge(node, 1, Integer::sum);
-          return followersAnswer.thenCompose(_ -> handle(node, path, body)).thenApply(this::body);
+          return followersAnswer
+              .thenCompose(_ -> handle(node, path, body))
+              .thenApply(Responders::body);
         };
-    reads = new SpreadReads(GROUP, leader, () -> followers, peers, nanos::get);
+    reads = new SpreadReads(leader, () -> followers, peers, nanos::get);
   }
 
   @AfterEach
@@ -92,17 +99,8 @@ final class SpreadReadsTest {
 
   private CompletionStage<Answer> handle(int node, String path, byte[] body) {
     var replica = cluster.nodes.get(node);
-    var caller = new NodeName("cluster", "zone1-az1", "storage");
-    return new SpreadReadHandler(
-            GROUP, read -> replica.client.readFollowing(GROUP, read), replica.handler)
-        .handle(new Call(caller, path.substring(IndexClient.PATH.length()), body));
-  }
-
-  private byte[] body(Answer answer) {
-    if (answer instanceof Answer.Refused(var status, var message)) {
-      throw new PeerException(PeerException.Kind.REFUSED, status, message);
-    }
-    return ((Answer.Whole) answer).body();
+    var follower = new SpreadReadHandler(read -> replica.client.readFollowing(FAKED, read));
+    return Responders.handle(List.of(follower.responder()), Responders.SOME_NODE, path, body);
   }
 
   private void write(IndexCall call) {
@@ -110,7 +108,7 @@ final class SpreadReadsTest {
         .nodes
         .getFirst()
         .client
-        .call(GROUP, call, IndexCalls.DEADLINE)
+        .call(FAKED, call, IndexCalls.DEADLINE)
         .toCompletableFuture()
         .join();
   }
@@ -172,8 +170,7 @@ final class SpreadReadsTest {
   @Test
   void followerThatFailsIsAskedAgainAfterARest() {
     occupyLeader();
-    followersAnswer =
-        CompletableFuture.failedFuture(new PeerException(PeerException.Kind.UNKNOWN, 0, "silent"));
+    followersAnswer = CompletableFuture.failedFuture(new PeerException.Unanswered("silent"));
     find(4).forEach(CompletableFuture::join);
     assertEquals(Map.of(1, 1, 2, 1), toFollowers);
 
@@ -204,7 +201,7 @@ final class SpreadReadsTest {
     for (var call : calls) {
       send(call).join();
       var body = IndexCodec.encode(call, Optional.empty());
-      var answer = handle(1, SpreadReadHandler.path(GROUP), body).toCompletableFuture().join();
+      var answer = handle(1, PeerPath.FOLLOWER_READ.text(), body).toCompletableFuture().join();
       assertFalse(answer instanceof Answer.Whole, call::toString);
     }
     reads.call(GROUP, FIND, Duration.ofSeconds(9)).toCompletableFuture().join();

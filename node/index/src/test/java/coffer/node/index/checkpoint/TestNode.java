@@ -2,7 +2,6 @@ package coffer.node.index.checkpoint;
 
 import coffer.node.index.database.IndexRows;
 import coffer.node.index.database.RowCache;
-import coffer.node.index.database.SnapshotHandler;
 import coffer.node.index.log.LogPosition;
 import coffer.node.index.log.raft.KeptLog;
 import coffer.node.index.log.raft.SegmentFolder;
@@ -11,6 +10,7 @@ import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerNode;
+import coffer.node.peer.PeerPath;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -113,16 +113,19 @@ final class TestNode implements PeerCalls, AutoCloseable {
   }
 
   @Override
-  public InputStream open(Member to, String path, Duration timeout) throws IOException {
-    if (sendsNoFiles) {
-      throw new PeerException(PeerException.Kind.REFUSED, 404, "no such group here");
-    }
+  public InputStream open(Member to, String path, byte[] body, Duration timeout)
+      throws IOException {
+
     if (sent >= breaksAt) {
-      throw new PeerException(PeerException.Kind.UNREACHED, 0, "down");
+      throw new PeerException.Unreached("down");
     }
-    int from = (SnapshotHandler.PATH + Request.VERSION).length();
+    int from = PeerPath.CHECKPOINT.text().length();
     var request = Request.decode(path.substring(from, path.indexOf('/', from))).orElseThrow();
     beforeAnswer.accept(request);
+    if (sendsNoFiles && request instanceof Request.Checkpoint) {
+      // The offer of a node whose rows the caller could not verify is empty.
+      return InputStream.nullInputStream();
+    }
     var answer = new ByteArrayOutputStream();
     sender.answer("caller", request, answer);
     var arrived =

@@ -3,31 +3,31 @@ package coffer.node.object.hold;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
-import coffer.node.peer.PeerHandler;
-import coffer.node.peer.PeerServer;
-import java.nio.charset.StandardCharsets;
+import coffer.node.peer.PeerPath;
+import coffer.node.peer.PeerRefusal;
+import coffer.node.peer.Responder;
+import coffer.node.peer.route.BodyCodec;
+import coffer.node.peer.route.PeerRoute;
 import java.time.Duration;
-import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
  * Both sides of the call by which a leader learns the {@link ReadHolds} of all nodes. Nodes of
- * every zone are asked, since any node serves any bucket. Both bodies are blob ids as lines.
+ * every zone are asked, since any node serves any bucket.
  */
-public final class ClusterHolds implements BlobsInUse, PeerHandler {
-  public static final String PATH = "/holds/";
-
-  private static final String SPARE = "spare";
-  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+public final class ClusterHolds implements BlobsInUse {
+  /** Takes the ids of blobs that are garbage, and returns those that must not be deleted yet. */
+  private static final PeerRoute<List<String>, List<String>> SPARE =
+      new PeerRoute<>(PeerPath.READ_HOLDS, BodyCodec.LINES, BodyCodec.LINES, Duration.ofSeconds(5));
 
   private final ReadHolds own;
   private final BooleanSupplier backupRuns;
@@ -55,33 +55,25 @@ public final class ClusterHolds implements BlobsInUse, PeerHandler {
     this.nanoTime = nanoTime;
   }
 
-  @Override
-  public CompletionStage<Answer> handle(Call call) {
-    return CompletableFuture.completedStage(
-        call.path().equals(SPARE)
-            ? new Answer.Whole(encode(needed(decode(call.body()))))
-            : new Answer.Refused(404, "unknown call"));
+  public Responder responder() {
+    return SPARE.answerNow((_, garbage) -> needed(garbage));
   }
 
   /** A leader that was cut off until just now may not have heard of a running backup. */
-  private Collection<String> needed(List<String> garbage) {
-    return backupRuns.getAsBoolean() ? garbage : own.spare(garbage);
+  private List<String> needed(List<String> garbage) {
+    return backupRuns.getAsBoolean() ? garbage : List.copyOf(own.spare(garbage));
   }
 
   @Override
   public Optional<Set<String>> among(List<String> garbage, Duration patience) {
-    var body = encode(garbage);
-    var answers =
-        members.all().stream()
-            .filter(node -> !node.nodeId().equals(members.self().nodeId()))
-            .map(node -> Map.entry(node, ask(node, body)))
-            .toList();
+    var others = members.others();
+    var asked = ask(others, garbage);
     var inUse = new HashSet<>(own.spare(garbage));
+    var held = asked.join();
+    held.values().forEach(inUse::addAll);
     boolean known = true;
-    for (var asked : answers) {
-      var answer = asked.getValue().join();
-      answer.ifPresent(inUse::addAll);
-      known &= answer.isPresent() || noteSilence(asked.getKey()).compareTo(patience) >= 0;
+    for (var node : others) {
+      known &= held.containsKey(node.nodeId()) || noteSilence(node).compareTo(patience) >= 0;
     }
     return known ? Optional.of(inUse) : Optional.empty();
   }
@@ -97,36 +89,26 @@ public final class ClusterHolds implements BlobsInUse, PeerHandler {
    * would count as the continuation of an outage that ended long ago. Does not block.
    */
   public void review() {
-    for (var nodeId : silentSince.keySet()) {
-      members
-          .byId(nodeId)
-          .ifPresentOrElse(node -> ask(node, new byte[0]), () -> silentSince.remove(nodeId));
-    }
+    silentSince.keySet().removeIf(nodeId -> members.byId(nodeId).isEmpty());
+    var silent = members.others().stream().filter(node -> silentSince.containsKey(node.nodeId()));
+    var _ = ask(silent.toList(), List.of());
   }
 
-  /** The result is empty if the node does not answer. */
-  private CompletableFuture<Optional<List<String>>> ask(Member node, byte[] body) {
-    if (!calls.reachable(node)) {
-      return CompletableFuture.completedFuture(Optional.empty());
-    }
-    return calls
-        .call(node, PATH + SPARE, body, TIMEOUT)
-        .thenApply(answer -> Optional.of(decode(answer)))
-        .exceptionally(failed -> hasNoHolds(failed) ? Optional.of(List.of()) : Optional.empty())
-        .whenComplete((answer, _) -> answer.ifPresent(_ -> silentSince.remove(node.nodeId())))
-        .toCompletableFuture();
-  }
-
-  /** A node has no holds while it is still starting. */
-  private static boolean hasNoHolds(Throwable failed) {
-    return PeerServer.saysNoHandler(failed);
-  }
-
-  private static byte[] encode(Collection<String> blobIds) {
-    return String.join("\n", blobIds).getBytes(StandardCharsets.US_ASCII);
-  }
-
-  private static List<String> decode(byte[] body) {
-    return new String(body, StandardCharsets.US_ASCII).lines().toList();
+  /** The holds of the nodes that answer, by their id. A node that is starting has none. */
+  private CompletableFuture<Map<String, List<String>>> ask(
+      List<Member> nodes, List<String> garbage) {
+    return SPARE
+        .askAll(calls, nodes.stream().filter(calls::reachable).toList(), garbage)
+        .thenApply(
+            replies -> {
+              var held = new HashMap<>(replies.byNodeId());
+              for (var failed : replies.failures()) {
+                if (PeerRefusal.STARTING.caused(failed.failure())) {
+                  held.put(failed.node().nodeId(), List.of());
+                }
+              }
+              held.keySet().forEach(silentSince::remove);
+              return held;
+            });
   }
 }

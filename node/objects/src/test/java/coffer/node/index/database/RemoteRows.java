@@ -13,6 +13,9 @@ import coffer.node.index.row.CorruptRowException;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.peer.PeerHandler;
+import coffer.node.peer.PeerPath;
+import coffer.node.peer.Responder;
+import coffer.node.peer.Responders;
 import coffer.node.peer.partition.BlobList;
 import coffer.node.peer.partition.DirectoryBlobList;
 import coffer.node.peer.partition.MergedBlobList;
@@ -76,18 +79,19 @@ public final class RemoteRows implements AutoCloseable {
     public UnaryOperator<byte[]> garbling = UnaryOperator.identity();
 
     private IndexRows rows = open();
-    private PeerHandler handler = handler();
+    private List<Responder> responders = responders();
 
-    private PeerHandler handler() {
+    private List<Responder> responders() {
       var list =
           new GroupBlobList(new GroupRows(OBJECTS, REGION, rows, () -> doubts), this::barrier);
       // Each look at the clock takes a second, so a step of a scan reads one page of rows.
       var nanos = new AtomicLong();
       return new ListHandler(
-          name -> Optional.<ReplicaList>of(list).filter(_ -> name.equals(OBJECTS) && !gone),
-          Runnable::run,
-          Runnable::run,
-          () -> nanos.addAndGet(1_000_000_000));
+              name -> Optional.<ReplicaList>of(list).filter(_ -> name.equals(OBJECTS) && !gone),
+              Runnable::run,
+              Runnable::run,
+              () -> nanos.addAndGet(1_000_000_000))
+          .responders();
     }
 
     private CompletionStage<Void> barrier() {
@@ -123,14 +127,14 @@ public final class RemoteRows implements AutoCloseable {
     public void restart() {
       rows.close();
       rows = open();
-      handler = handler();
+      responders = responders();
     }
 
-    private CompletionStage<PeerHandler.Answer> answer(PeerHandler.Call call) {
-      questions.add(call.path());
-      beforeAnswer.accept(call.path());
-      return handler
-          .handle(call)
+    private CompletionStage<PeerHandler.Answer> answer(PeerPath path, PeerHandler.Call call) {
+      var question = path.text().substring("/list/".length());
+      questions.add(question);
+      beforeAnswer.accept(question);
+      return Responders.handle(responders, call.caller(), path.text(), call.body())
           .thenApply(
               answer ->
                   answer instanceof PeerHandler.Answer.Whole(var body)
@@ -147,7 +151,9 @@ public final class RemoteRows implements AutoCloseable {
     for (var node : cluster.objectsOn) {
       var replica = new Replica();
       replicas.put(node, replica);
-      node.handlers.put(ListHandler.PATH, replica::answer);
+      for (var responder : replica.responders) {
+        node.handlers.put(responder.path(), call -> replica.answer(responder.path(), call));
+      }
     }
   }
 

@@ -6,7 +6,8 @@ import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
-import coffer.node.peer.PeerHandler;
+import coffer.node.peer.PeerRefusal;
+import coffer.node.peer.Responders;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -38,21 +39,22 @@ final class ClusterHoldsTest {
   @Test
   void backupThatOnlyAnotherNodeKnowsOfHoldsAllGarbage() {
     var other = new ClusterHolds(own, () -> true, cluster, cluster, () -> nanos);
-    var question = new PeerHandler.Call(null, "spare", "a\nd".getBytes(StandardCharsets.US_ASCII));
-    answer = other.handle(question).thenApply(given -> ((PeerHandler.Answer.Whole) given).body());
+    answer =
+        Responders.call(
+            List.of(other.responder()), "/holds/spare", "a\nd".getBytes(StandardCharsets.US_ASCII));
 
     assertEquals(Optional.of(Set.of("a", "d")), inUse());
   }
 
   @Test
   void startingNodeDelaysNothing() {
-    failWith(new PeerException(PeerException.Kind.REFUSED, 503, "no handler for this path"));
+    failWith(PeerException.of(PeerRefusal.STARTING, ""));
     assertEquals(Optional.of(Set.of()), inUse());
   }
 
   @Test
   void silentNodeIsAwaitedForALimitedTime() {
-    failWith(new PeerException(PeerException.Kind.UNKNOWN, 0, "timed out"));
+    failWith(new PeerException.Unanswered("timed out"));
     assertEquals(Optional.empty(), inUse());
     nanos += PATIENCE.toNanos() - 1;
     holds.review();
@@ -103,7 +105,7 @@ final class ClusterHoldsTest {
     }
 
     @Override
-    public InputStream open(Member to, String path, Duration timeout) {
+    public InputStream open(Member to, String path, byte[] body, Duration timeout) {
       throw new UnsupportedOperationException();
     }
 

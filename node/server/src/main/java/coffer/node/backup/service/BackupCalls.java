@@ -10,12 +10,12 @@ import coffer.node.index.SavedIndex;
 import coffer.node.index.StorePause;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
-import coffer.node.peer.PeerServer;
 import coffer.node.peer.placement.ChosenGroup;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Scope;
+import coffer.node.peer.route.PeerReplies;
 import coffer.node.runtime.Count;
 import coffer.node.storage.replica.ChunkCalls;
 import coffer.node.storage.replica.Pieces;
@@ -24,20 +24,23 @@ import coffer.stage.StageFailure;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 
 /**
  * Carries out {@link NodeCall}s on a node. Calls about a group of which it has no replica are
  * passed on to a node that has one. Blocks.
  */
 final class BackupCalls {
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = BackupService.CALL.timeout();
 
-  /** For a node that is known to be silent. A few that hang must not use up the hold's time. */
+  /** For a node that is known to be silent. It must not use up the hold's time. */
   private static final Duration SILENT_TIMEOUT = Duration.ofSeconds(3);
 
   private static final byte[] NOTHING = {};
@@ -354,23 +357,27 @@ final class BackupCalls {
 
   /** Nodes that are down delete nothing, and are told when they are back. */
   private byte[] broadcast(NodeCall call) throws IOException {
-    if (node.others().isPresent()) {
-      var others = node.others().get();
-      for (var member : others.members().all()) {
-        if (!member.nodeId().equals(node.id())) {
-          try {
-            var timeout = others.calls().reachable(member) ? TIMEOUT : SILENT_TIMEOUT;
-            call(others, member, call.with(NOTHING), timeout);
-          } catch (PeerException failed) {
-            if (failed.kind() == PeerException.Kind.REFUSED) {
-              throw new IOException(
-                  "node "
-                      + member.nodeId()
-                      + " cannot take part: "
-                      + (PeerServer.saysNoHandler(failed) ? "it is starting" : Reason.of(failed)),
-                  failed);
-            }
-          }
+    if (node.others().isEmpty()) {
+      return NOTHING;
+    }
+    var calls = node.others().get().calls();
+    var byReach =
+        node.others().get().members().others().stream()
+            .collect(Collectors.partitioningBy(calls::reachable));
+    var body = call.with(NOTHING);
+    var asked = new ArrayList<CompletableFuture<PeerReplies<byte[]>>>();
+    byReach.forEach(
+        (reachable, nodes) ->
+            asked.add(
+                BackupService.CALL
+                    .within(reachable ? TIMEOUT : SILENT_TIMEOUT)
+                    .askAll(calls, nodes, body)));
+    for (var replies : asked) {
+      for (var failed : done(replies, "the other nodes did not answer").failures()) {
+        if (failed.failure() instanceof PeerException.Refused refused) {
+          throw new IOException(
+              "node " + failed.node().nodeId() + " cannot take part: " + Reason.of(refused),
+              refused);
         }
       }
     }
@@ -378,14 +385,8 @@ final class BackupCalls {
   }
 
   static byte[] call(BackupService.Others others, Member member, byte[] body) throws IOException {
-    return call(others, member, body, TIMEOUT);
-  }
-
-  private static byte[] call(
-      BackupService.Others others, Member member, byte[] body, Duration timeout)
-      throws IOException {
     return done(
-        others.calls().call(member, BackupService.PATH, body, timeout),
+        BackupService.CALL.ask(others.calls(), member, body),
         "node " + member.nodeId() + " did not answer");
   }
 

@@ -8,7 +8,11 @@ import coffer.node.peer.FolderSocket;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
-import coffer.node.peer.PeerHandler;
+import coffer.node.peer.PeerPath;
+import coffer.node.peer.PeerRefusal;
+import coffer.node.peer.Responder;
+import coffer.node.peer.route.BodyCodec;
+import coffer.node.peer.route.PeerRoute;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.stage.Reason;
@@ -32,8 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
@@ -52,9 +54,10 @@ import org.slf4j.LoggerFactory;
  * <p>On the socket a call is its length (u32) and its bytes; the answer is a status (u8: 0 done, 1
  * refused), the length (u32), and the answer or the reason in UTF-8.
  */
-public final class BackupService implements PeerHandler, AutoCloseable {
-  /** The path of calls between nodes. */
-  public static final String PATH = "/backup";
+public final class BackupService implements AutoCloseable {
+  /** The request is an encoded {@link NodeCall}, which a node may pass on as it has arrived. */
+  static final PeerRoute<byte[], byte[]> CALL =
+      new PeerRoute<>(PeerPath.BACKUP, BodyCodec.BYTES, BodyCodec.BYTES, Duration.ofSeconds(60));
 
   public static final int DONE = 0;
   static final int REFUSED = 1;
@@ -211,23 +214,17 @@ public final class BackupService implements PeerHandler, AutoCloseable {
     };
   }
 
-  /** Answers another node. */
-  @Override
-  public CompletionStage<Answer> handle(Call call) {
-    try {
-      return CompletableFuture.supplyAsync(() -> answerTo(call), threads);
-    } catch (RejectedExecutionException busy) {
-      return CompletableFuture.completedStage(
-          new Answer.Refused(429, "too many backups are running"));
-    }
+  /** The answers to other nodes. */
+  public Responder responder() {
+    return CALL.answerOn(threads, (_, call) -> answerNode(call));
   }
 
-  private Answer answerTo(Call call) {
+  private byte[] answerNode(byte[] call) {
     try (var restored = calls.restoredBlobs()) {
-      return new Answer.Whole(calls.execute(call.body(), restored, calls.chunkReads(), true));
+      return calls.execute(call, restored, calls.chunkReads(), true);
     } catch (IOException | PeerException failed) {
       LOG.warn("a call of a backup failed: {}", Reason.of(failed));
-      return new Answer.Refused(409, reason(failed));
+      throw PeerRefusal.CONFLICT.because(reason(failed));
     }
   }
 

@@ -1,32 +1,33 @@
 package coffer.node.cluster.authority;
 
 import coffer.admin.AdminException;
-import coffer.admin.AdminJson;
 import coffer.node.cluster.status.StatusPage;
+import coffer.node.peer.LoopbackCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
-import coffer.node.peer.PeerHandler;
-import coffer.node.peer.PeerServer;
+import coffer.node.peer.PeerPath;
+import coffer.node.peer.PeerRefusal;
+import coffer.node.peer.Responder;
+import coffer.node.peer.route.BodyCodec;
+import coffer.node.peer.route.PeerRoute;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.stage.Reason;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /** One node's part in a rotation: it carries out steps, and sends steps to the other members. */
-public final class RotationMember implements PeerHandler {
-  /** The path to register it for. */
-  public static final String PATH = "/authority";
+public final class RotationMember {
+  private static final PeerRoute<RotationStep, AuthorityReport.Node> STEP =
+      new PeerRoute<>(
+          PeerPath.AUTHORITY,
+          BodyCodec.json(RotationStep.class),
+          BodyCodec.json(AuthorityReport.Node.class),
+          Duration.ofSeconds(60));
 
   private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(10);
-  private static final Duration STEP_TIMEOUT = Duration.ofSeconds(60);
-  private static final int CONFLICT = 409;
-  private static final Executor BLOCKING = task -> Thread.ofVirtual().name("authority").start(task);
 
   private final ClusterAuthority authority;
   private final boolean usedByClients;
@@ -48,8 +49,8 @@ public final class RotationMember implements PeerHandler {
     this.authority = authority;
     this.usedByClients = usedByClients;
     this.members = members;
-    this.calls = calls;
     this.fileChanges = fileChanges;
+    this.calls = new LoopbackCalls(members.self(), List.of(responder()), calls);
   }
 
   Members members() {
@@ -62,15 +63,13 @@ public final class RotationMember implements PeerHandler {
 
   /** Sends a step to these members at once, and reports their answers in that order. Blocks. */
   AuthorityReport ask(List<Member> recipients, RotationStep step) {
-    var answers =
-        recipients.stream()
-            .map(
-                member ->
-                    send(member, step)
-                        .exceptionally(failure -> failed(member, failure))
-                        .toCompletableFuture())
-            .toList();
-    return AuthorityReport.of(answers.stream().map(CompletableFuture::join).toList());
+    var route = step.kind() == RotationStep.Kind.REPORT ? STEP.within(REPORT_TIMEOUT) : STEP;
+    var replies = route.askAll(calls, recipients, step).join();
+    return AuthorityReport.of(
+        replies.map(
+            (_, state) -> state,
+            (node, failure) ->
+                new AuthorityReport.Node(StatusPage.place(node), null, false, Reason.of(failure))));
   }
 
   /** As {@link #ask}, but throws {@link AdminException} unless all have carried out the step. */
@@ -85,27 +84,9 @@ public final class RotationMember implements PeerHandler {
     return report;
   }
 
-  private static AuthorityReport.Node failed(Member member, Throwable failure) {
-    var reason = PeerServer.saysNoHandler(failure) ? "it is still starting" : Reason.of(failure);
-    return new AuthorityReport.Node(StatusPage.place(member), null, false, reason);
-  }
-
-  private CompletionStage<AuthorityReport.Node> send(Member member, RotationStep step) {
-    if (member.nodeId().equals(members.self().nodeId())) {
-      return CompletableFuture.supplyAsync(() -> carryOut(step), BLOCKING);
-    }
-    var timeout = step.kind() == RotationStep.Kind.REPORT ? REPORT_TIMEOUT : STEP_TIMEOUT;
-    return calls
-        .call(member, PATH, AdminJson.bytes(step), timeout)
-        .thenApply(answer -> AdminJson.output(answer, AuthorityReport.Node.class));
-  }
-
-  @Override
-  public CompletionStage<Answer> handle(Call call) {
-    return CompletableFuture.supplyAsync(
-            () -> carryOut(AdminJson.output(call.body(), RotationStep.class)), BLOCKING)
-        .<Answer>thenApply(state -> new Answer.Whole(AdminJson.bytes(state)))
-        .exceptionally(failure -> new Answer.Refused(CONFLICT, Reason.of(failure)));
+  public Responder responder() {
+    return STEP.answerBlocking((_, step) -> carryOut(step))
+        .refusingFailures(failure -> PeerRefusal.CONFLICT.because(Reason.of(failure)));
   }
 
   private AuthorityReport.Node carryOut(RotationStep step) {

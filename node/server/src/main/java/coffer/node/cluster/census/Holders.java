@@ -248,8 +248,7 @@ public final class Holders {
   }
 
   private static boolean isRefusal(@Nullable Throwable cause) {
-    return cause instanceof ChunkStoreException
-        || (cause instanceof PeerException peer && peer.kind() == PeerException.Kind.REFUSED);
+    return cause instanceof ChunkStoreException || cause instanceof PeerException.Refused;
   }
 
   /** Has the nodes look at these pieces of theirs. */
@@ -277,9 +276,7 @@ public final class Holders {
       try {
         return Optional.of(patience.await(question.get()));
       } catch (ExecutionException failed) {
-        boolean timedOut =
-            failed.getCause() instanceof PeerException peer
-                && peer.kind() == PeerException.Kind.UNKNOWN;
+        boolean timedOut = failed.getCause() instanceof PeerException.Unanswered;
         if ((timedOut && !patience.outlastsTimeouts())
             || attempt == patience.attempts()
             || !patience.wanted().getAsBoolean()) {

@@ -10,10 +10,15 @@ import coffer.node.index.GroupRows;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
-import coffer.node.peer.PeerHandler;
+import coffer.node.peer.PeerHandler.BodyWriter;
+import coffer.node.peer.PeerPath;
+import coffer.node.peer.PeerRefusal;
+import coffer.node.peer.Responder;
 import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.Scope;
+import coffer.node.peer.route.RequestCodec;
+import coffer.node.peer.route.StreamRoute;
 import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.BucketNames;
 import java.io.IOException;
@@ -28,18 +33,38 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The search for unreadable objects in the whole store. A group of which this node has no replica
- * is left to a node that has one. That is asked at {@link #PATH}, followed by the question in
- * base64url and, unless the group is that of its zone, by a slash and the group's name.
+ * is left to a node that has one.
  */
-public final class StoreCheck implements PeerHandler {
-  /** The prefix of calls between nodes. */
-  public static final String PATH = "/check/";
+public final class StoreCheck {
+  /** The timeout is above the longest silence of a check: the wait for a leader, or for nodes. */
+  private static final StreamRoute<Delegated> CHECK =
+      new StreamRoute<>(
+          PeerPath.CHECK,
+          RequestCodec.inPath(Delegated::tail, Delegated::parse),
+          Duration.ofMinutes(2));
 
-  /** Above the longest silence of a check: the wait for a leader, or for nodes that hang. */
-  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  /**
+   * A check that is left to another node.
+   *
+   * @param group empty for that of the node's zone
+   */
+  private record Delegated(Question.Check check, Optional<String> group) {
+    String tail() {
+      var json = StatusPage.json(check).getBytes(StandardCharsets.UTF_8);
+      return Base64.getUrlEncoder().withoutPadding().encodeToString(json)
+          + group.map(name -> "/" + name).orElse("");
+    }
+
+    static Delegated parse(String tail) {
+      var words = tail.split("/", 2);
+      var check = StatusPage.parse(Base64.getUrlDecoder().decode(words[0]), Question.Check.class);
+      return new Delegated(check, Stream.of(words).skip(1).findFirst());
+    }
+  }
 
   private final List<GroupRows> groups;
   private final NodeCopies copies;
@@ -93,8 +118,8 @@ public final class StoreCheck implements PeerHandler {
       if (concerns(question, group.scope())
           && own.stream().noneMatch(rows -> rows.group().equals(group.name()))) {
         there(
-            members.all().stream().filter(group::isHeldBy).filter(this::isOther).toList(),
-            path(question) + "/" + group.name(),
+            members.others().stream().filter(group::isHeldBy).toList(),
+            new Delegated(question, Optional.of(group.name())),
             "the buckets of the group " + group.name(),
             "no node with a current replica answers",
             sink);
@@ -104,7 +129,7 @@ public final class StoreCheck implements PeerHandler {
       if (!zone.equals(members.self().zone()) && concerns(question, new Scope.Zone(zone))) {
         there(
             members.ofZone(zone),
-            path(question),
+            new Delegated(question, Optional.empty()),
             "the directory buckets of zone " + zone,
             "no node of this release answers there",
             sink);
@@ -175,28 +200,19 @@ public final class StoreCheck implements PeerHandler {
     }
   }
 
-  private boolean isOther(Member node) {
-    return !node.nodeId().equals(members.self().nodeId());
-  }
-
-  private static String path(Question.Check question) {
-    var json = StatusPage.json(question).getBytes(StandardCharsets.UTF_8);
-    return PATH + Base64.getUrlEncoder().withoutPadding().encodeToString(json);
-  }
-
   /**
    * Has the first of the nodes that accepts the call do the check.
    *
    * @param silence the reason for the gap if none does
    */
   private void there(
-      List<Member> nodes, String path, String subject, String silence, CheckEvent.Sink sink)
+      List<Member> nodes, Delegated check, String subject, String silence, CheckEvent.Sink sink)
       throws IOException {
     var reason = silence;
     for (var node : nodes) {
       InputStream answer;
       try {
-        answer = peers.orElseThrow().calls().open(node, path, TIMEOUT);
+        answer = CHECK.open(peers.orElseThrow().calls(), node, check);
       } catch (IOException | PeerException silent) {
         continue;
       }
@@ -213,48 +229,41 @@ public final class StoreCheck implements PeerHandler {
   }
 
   /** Checks one of this node's groups for a node that has no replica of it. */
-  @Override
-  public CompletionStage<Answer> handle(Call call) {
-    try {
-      var words = call.path().split("/", 2);
-      var question = StatusPage.parse(Base64.getUrlDecoder().decode(words[0]), Question.class);
-      if (question instanceof Question.Check check) {
-        return words.length == 1
-            ? CompletableFuture.completedStage(answer(groups.getLast(), check, false))
-            : answerIfCurrent(words[1], check);
-      }
-      return CompletableFuture.completedStage(new Answer.Refused(400, "not a check"));
-    } catch (IllegalArgumentException malformed) {
-      return CompletableFuture.completedStage(new Answer.Refused(400, "malformed"));
-    }
+  public Responder responder() {
+    return CHECK.answerLater(
+        (_, asked) ->
+            asked.group().isEmpty()
+                ? CompletableFuture.completedStage(answer(groups.getLast(), asked.check(), false))
+                : answerIfCurrent(asked.group().get(), asked.check()));
   }
 
   /** A node that has just got the role refuses, so that one with all rows is asked. */
-  private CompletionStage<Answer> answerIfCurrent(String group, Question.Check check) {
+  private CompletionStage<BodyWriter> answerIfCurrent(String group, Question.Check check) {
     var held = groups.stream().filter(rows -> rows.group().equals(group)).findFirst();
     if (held.isEmpty() || peers.isEmpty()) {
-      return CompletableFuture.completedStage(new Answer.Refused(404, "no such replica"));
+      throw PeerRefusal.NOT_FOUND.because("no such replica");
     }
     return peers
         .get()
         .barrier()
         .get()
         .handle(
-            (_, behind) ->
-                behind == null && isWhole(held.get(), members.map().directory())
-                    ? answer(held.get(), check, true)
-                    : new Answer.Refused(503, "the replica is not current"));
+            (_, behind) -> {
+              if (behind != null || !isWhole(held.get(), members.map().directory())) {
+                throw PeerRefusal.UNAVAILABLE.because("the replica is not current");
+              }
+              return answer(held.get(), check, true);
+            });
   }
 
-  private Answer answer(GroupRows rows, Question.Check check, boolean caughtUp) {
-    return new Answer.Streamed(
-        out -> {
-          CheckEvent.Sink sink = event -> JsonLines.write(out, event);
-          if (!caughtUp) {
-            catchUp(sink);
-          }
-          here(List.of(rows), check, sink);
-          JsonLines.write(out, new CheckEvent.End());
-        });
+  private BodyWriter answer(GroupRows rows, Question.Check check, boolean caughtUp) {
+    return out -> {
+      CheckEvent.Sink sink = event -> JsonLines.write(out, event);
+      if (!caughtUp) {
+        catchUp(sink);
+      }
+      here(List.of(rows), check, sink);
+      JsonLines.write(out, new CheckEvent.End());
+    };
   }
 }

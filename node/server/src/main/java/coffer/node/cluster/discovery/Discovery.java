@@ -6,6 +6,7 @@ import coffer.node.config.StartException;
 import coffer.node.peer.AddressBook;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
+import coffer.node.peer.PeerRefusal;
 import coffer.node.peer.RoutineCalls;
 import coffer.stage.Reason;
 import coffer.worker.Worker;
@@ -35,7 +36,6 @@ import org.slf4j.event.Level;
 public final class Discovery implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Discovery.class);
   private static final Duration PAUSE = Duration.ofSeconds(1);
-  private static final int FENCED = 403;
 
   private final Greetings greetings;
   private final AddressBook book;
@@ -193,7 +193,7 @@ public final class Discovery implements AutoCloseable {
       }
       report(Level.WARN, at, "that is this node, so the others must come to it");
     } catch (PeerException refused) {
-      fenced = refused.status() == FENCED;
+      fenced = PeerRefusal.FENCED.caused(refused);
       report(
           Level.WARN,
           at,

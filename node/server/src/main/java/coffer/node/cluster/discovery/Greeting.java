@@ -1,9 +1,7 @@
 package coffer.node.cluster.discovery;
 
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.peer.Member;
 import coffer.node.peer.Roster;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,13 +17,5 @@ record Greeting(
     Member self, String run, List<Member> members, @Nullable Member twin, @Nullable Roster roster) {
   Greeting {
     members = List.copyOf(members);
-  }
-
-  static Greeting decode(byte[] body) {
-    return StatusPage.parse(body, Greeting.class);
-  }
-
-  byte[] encode() {
-    return StatusPage.json(this).getBytes(StandardCharsets.UTF_8);
   }
 }

@@ -2,12 +2,16 @@ package coffer.node.cluster.discovery;
 
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.peer.AddressBook;
+import coffer.node.peer.Caller;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
-import coffer.node.peer.PeerHandler;
+import coffer.node.peer.PeerPath;
+import coffer.node.peer.PeerRefusal;
+import coffer.node.peer.Responder;
 import coffer.node.peer.Roster;
-import coffer.node.peer.UnauthenticatedCall;
+import coffer.node.peer.route.BodyCodec;
+import coffer.node.peer.route.PeerRoute;
 import coffer.node.peer.tls.NodeTls;
 import coffer.stage.StageFailure;
 import java.io.IOException;
@@ -15,9 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,20 +28,26 @@ import org.slf4j.LoggerFactory;
  * Both sides of a {@link Greeting}. A node's address changes in the book only if the node does not
  * answer at the present one, so a clone displaces nobody. All methods but the handler block.
  */
-public final class Greetings implements PeerHandler {
-  /** A call without a body only asks who runs there. */
-  public static final String PATH = "/greet";
+public final class Greetings {
+  private static final BodyCodec<Greeting> JSON = BodyCodec.json(Greeting.class);
+
+  /** A call without a greeting only asks who runs there. */
+  private static final PeerRoute<Optional<Greeting>, Greeting> GREET =
+      new PeerRoute<>(
+          PeerPath.GREET,
+          new BodyCodec<>(
+              greeting -> greeting.map(JSON::encode).orElse(new byte[0]),
+              body -> body.length == 0 ? Optional.empty() : Optional.of(JSON.decode(body))),
+          JSON,
+          Duration.ofSeconds(5));
 
   private static final Logger LOG = LoggerFactory.getLogger(Greetings.class);
-  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   /** Shorter, since the answer to a greeting may wait for it. */
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(4);
 
   /** Half a minute, for a node that is paused or overloaded. */
   private static final int PROBES_MAX = 8;
-
-  private static final byte[] NOTHING = {};
 
   private final Member self;
   private final String run = UUID.randomUUID().toString();
@@ -54,18 +62,15 @@ public final class Greetings implements PeerHandler {
     this.tls = tls;
   }
 
-  @Override
-  public CompletionStage<Answer> handle(Call call) {
-    return CompletableFuture.supplyAsync(() -> answer(call), Thread::startVirtualThread);
+  public Responder responder() {
+    return GREET.answerBlocking(
+        (from, greeting) -> greeting.map(sent -> answer(from, sent)).orElseGet(this::own));
   }
 
-  private Answer answer(Call call) {
-    if (call.body().length == 0) {
-      return new Answer.Whole(own());
-    }
-    var caller = receive(call.body());
-    if (!caller.self().nodeId().equals(call.caller().node())) {
-      return new Answer.Refused(400, "a node may only greet in its own name");
+  private Greeting answer(Caller from, Greeting sent) {
+    var caller = receive(sent);
+    if (!caller.self().nodeId().equals(from.node())) {
+      throw PeerRefusal.MALFORMED.because("a node may only greet in its own name");
     }
     var before = book.byId(caller.self().nodeId()).filter(at -> !at.sharesAddress(caller.self()));
     var twin = before.filter(at -> isSelf(at) || runsBeside(at, caller.run()));
@@ -75,12 +80,11 @@ public final class Greetings implements PeerHandler {
     } else if (before.isPresent()) {
       moved(caller.self());
     }
-    return new Answer.Whole(
-        new Greeting(self, run, book.members(), twin.orElse(null), roster()).encode());
+    return new Greeting(self, run, book.members(), twin.orElse(null), roster());
   }
 
-  private byte[] own() {
-    return new Greeting(self, run, List.of(), null, roster()).encode();
+  private Greeting own() {
+    return new Greeting(self, run, List.of(), null, roster());
   }
 
   private @Nullable Roster roster() {
@@ -88,8 +92,7 @@ public final class Greetings implements PeerHandler {
   }
 
   /** A roster without this node is ignored: it is older than its join, or the node will be told. */
-  private Greeting receive(byte[] body) {
-    var greeting = Greeting.decode(body);
+  private Greeting receive(Greeting greeting) {
     var roster = greeting.roster();
     if (roster != null && roster.lists(self.nodeId())) {
       book.rosters().received(roster);
@@ -109,8 +112,7 @@ public final class Greetings implements PeerHandler {
   /** Empty if the node is not there, or refuses the call. */
   Optional<Greeting> greet(Member other) {
     try {
-      return Optional.of(
-          receive(calls.call(other, PATH, own(), TIMEOUT).toCompletableFuture().join()));
+      return Optional.of(receive(GREET.ask(calls, other, Optional.of(own())).join()));
     } catch (CompletionException unanswered) {
       return Optional.empty();
     }
@@ -122,8 +124,7 @@ public final class Greetings implements PeerHandler {
    * @throws PeerException if it refuses
    */
   Greeting greet(String host, int port) throws IOException {
-    return receive(
-        UnauthenticatedCall.post(tls.context(), host, port, PATH, own(), (int) TIMEOUT.toMillis()));
+    return receive(GREET.askAt(tls.context(), host, port, Optional.of(own())));
   }
 
   /** Greets a node where it is said to be, if it has left the address in the book. */
@@ -153,12 +154,12 @@ public final class Greetings implements PeerHandler {
 
   private boolean runsBeside(Member member, String knownRun) {
     try {
-      var answer = calls.call(member, PATH, NOTHING, PROBE_TIMEOUT).toCompletableFuture().join();
+      var answer = GREET.within(PROBE_TIMEOUT).ask(calls, member, Optional.empty()).join();
       return !receive(answer).run().equals(knownRun);
     } catch (CompletionException failed) {
       // A node that is starting refuses the call, but its certificate has shown that it is there.
-      return StageFailure.cause(failed) instanceof PeerException why
-          && why.kind() == PeerException.Kind.REFUSED;
+      var why = StageFailure.cause(failed);
+      return why instanceof PeerException.Refused || why instanceof PeerException.Unreadable;
     }
   }
 

@@ -7,33 +7,35 @@ import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
-import coffer.node.peer.PeerHandler;
+import coffer.node.peer.PeerPath;
+import coffer.node.peer.Responder;
+import coffer.node.peer.route.BodyCodec;
+import coffer.node.peer.route.Nothing;
+import coffer.node.peer.route.PeerRoute;
 import coffer.node.runtime.pace.Pacing;
-import coffer.stage.StageFailure;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The calls between nodes about their pace, both sides: for the latency of their clients, and for
  * their limits. Never blocks.
  */
-final class ClusterPace implements PeerHandler, Pacing.Peers {
-  static final String PATH = "/pace/";
+final class ClusterPace implements Pacing.Peers {
+  /** The reply is read by {@link Pacing}, which compares it with the node's last one. */
+  private static final PeerRoute<Nothing, byte[]> LOAD =
+      new PeerRoute<>(PeerPath.LOAD, BodyCodec.EMPTY, BodyCodec.BYTES, Duration.ofSeconds(2));
 
-  private static final String LOAD = "load";
-  private static final String LIMITS = "limits";
-  private static final byte[] NOTHING = {};
-  private static final Duration LOAD_TIMEOUT = Duration.ofSeconds(2);
-  private static final Duration LIMITS_TIMEOUT = Duration.ofSeconds(5);
+  private static final PeerRoute<Question.Pace, NodePace> LIMITS =
+      new PeerRoute<>(
+          PeerPath.PACE,
+          BodyCodec.json(Question.Pace.class),
+          BodyCodec.json(NodePace.class),
+          Duration.ofSeconds(5));
 
   private final Pacing pacing;
   private final OwnPace own;
@@ -47,41 +49,38 @@ final class ClusterPace implements PeerHandler, Pacing.Peers {
     own = new OwnPace(pacing);
   }
 
-  @Override
-  public CompletionStage<Answer> handle(Call call) {
-    return CompletableFuture.completedStage(
-        switch (call.path()) {
-          case LOAD -> new Answer.Whole(pacing.report());
-          case LIMITS ->
-              new Answer.Whole(json(own(StatusPage.parse(call.body(), Question.Pace.class))));
-          default -> new Answer.Refused(404, "unknown call");
-        });
+  List<Responder> responders() {
+    return List.of(
+        LOAD.answerNow((_, _) -> pacing.report()), LIMITS.answerNow((_, asked) -> own(asked)));
   }
 
   @Override
   public CompletionStage<Map<String, byte[]>> reports() {
-    return all(others().filter(calls::reachable), this::report)
+    var nodes = members.others().stream().filter(calls::reachable).toList();
+    return LOAD.askAll(calls, nodes, Nothing.NOTHING)
         .thenApply(
-            reports ->
-                reports.stream()
-                    .flatMap(Optional::stream)
-                    .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
-  }
-
-  private CompletionStage<Optional<Map.Entry<String, byte[]>>> report(Member node) {
-    return calls
-        .call(node, PATH + LOAD, NOTHING, LOAD_TIMEOUT)
-        .thenApply(Optional::of)
-        .exceptionally(failure -> wasReached(failure) ? Optional.of(NOTHING) : Optional.empty())
-        .thenApply(answer -> answer.map(report -> Map.entry(node.nodeId(), report)));
+            replies -> {
+              var reports = new HashMap<>(replies.byNodeId());
+              for (var failed : replies.failures()) {
+                if (!(failed.failure() instanceof PeerException.Unreached)) {
+                  reports.put(failed.node().nodeId(), new byte[0]);
+                }
+              }
+              return reports;
+            });
   }
 
   /** This node's answer comes first. */
   CompletionStage<NodePace.All> answer(Question.Pace asked) {
     var first = own(asked);
     var others =
-        others().filter(node -> asked.all()).sorted(Comparator.comparing(StatusPage::place));
-    return all(others, node -> ask(node, asked))
+        members.others().stream()
+            .filter(_ -> asked.all())
+            .sorted(Comparator.comparing(StatusPage::place))
+            .toList();
+    return LIMITS
+        .askAll(calls, others, asked)
+        .thenApply(replies -> replies.map((_, pace) -> pace, (node, _) -> silent(node)))
         .thenApply(
             rest -> new NodePace.All(Stream.concat(Stream.of(first), rest.stream()).toList()));
   }
@@ -90,31 +89,7 @@ final class ClusterPace implements PeerHandler, Pacing.Peers {
     return own.answer(StatusPage.place(members.self()), asked);
   }
 
-  private CompletionStage<NodePace> ask(Member node, Question.Pace asked) {
-    return calls
-        .call(node, PATH + LIMITS, json(asked), LIMITS_TIMEOUT)
-        .thenApply(answer -> StatusPage.parse(answer, NodePace.class))
-        .exceptionally(_ -> new NodePace(StatusPage.place(node), null, "it does not answer"));
-  }
-
-  private Stream<Member> others() {
-    var self = members.self().nodeId();
-    return members.all().stream().filter(node -> !node.nodeId().equals(self));
-  }
-
-  private static <T> CompletionStage<List<T>> all(
-      Stream<Member> nodes, Function<Member, CompletionStage<T>> call) {
-    var asked = nodes.map(node -> call.apply(node).toCompletableFuture()).toList();
-    return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
-        .thenApply(done -> asked.stream().map(CompletableFuture::resultNow).toList());
-  }
-
-  private static boolean wasReached(Throwable failure) {
-    return StageFailure.cause(failure) instanceof PeerException failed
-        && failed.kind() != PeerException.Kind.UNREACHED;
-  }
-
-  private static byte[] json(Object value) {
-    return StatusPage.json(value).getBytes(StandardCharsets.UTF_8);
+  private static NodePace silent(Member node) {
+    return new NodePace(StatusPage.place(node), null, "it does not answer");
   }
 }

@@ -154,9 +154,9 @@ public final class NodeHealth implements AutoCloseable {
   public void start() {
     if (copies instanceof ClusterCopies all) {
       var server = peers.orElseThrow().server();
-      server.register(ClusterCopies.PATH, all);
-      server.register(StoreCheck.PATH, check);
-      server.register(ClusterPace.PATH, pace);
+      server.serve(all.responders());
+      server.serve(check.responder());
+      server.serve(pace.responders());
       parts.pacing().watchPeers(pace);
     }
     survey.start();

@@ -3,7 +3,6 @@ package coffer.node.cluster.health;
 import coffer.node.cluster.census.Census;
 import coffer.node.cluster.status.CensusDuties;
 import coffer.node.cluster.status.ClusterStatus;
-import coffer.node.cluster.status.ClusterStatusSource;
 import coffer.node.cluster.status.NodeStatus;
 import coffer.node.cluster.status.OwnReport;
 import coffer.node.cluster.status.PeerView;
@@ -15,9 +14,11 @@ import coffer.node.cluster.status.RecentReports;
 import coffer.node.cluster.status.Reports;
 import coffer.node.cluster.status.SettingDigests;
 import coffer.node.cluster.status.StatusPage;
+import coffer.node.cluster.status.StatusRoutes;
 import coffer.node.index.IndexNode;
+import coffer.node.peer.Caller;
 import coffer.node.peer.Member;
-import coffer.node.peer.PeerHandler;
+import coffer.node.peer.Responder;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
 import java.net.InetSocketAddress;
@@ -191,16 +192,24 @@ final class PeerSurvey implements Survey {
     return addresses;
   }
 
-  private CompletionStage<PeerHandler.Answer> answer(PeerHandler.Call call) {
-    progress.onQuestion(call.caller().node(), call.body());
-    if (!call.path().equals(Reachability.PROBE_FIRST)) {
-      return own.answerRoutinely(call.path(), this::isCurrent);
-    }
+  private List<Responder> responders() {
+    return List.of(
+        StatusRoutes.PLAIN.answerLater((_, _) -> own.answerRoutinely("", this::isCurrent)),
+        StatusRoutes.AFTER_PROBES.answerLater(this::answerAfterProbes),
+        StatusRoutes.EDITION.answerLater(
+            (caller, asked) -> {
+              progress.onQuestion(caller.node(), asked.news());
+              return own.answerRoutinely(asked.query(), this::isCurrent);
+            }));
+  }
+
+  private CompletionStage<byte[]> answerAfterProbes(Caller caller, byte[] news) {
+    progress.onQuestion(caller.node(), news);
     parts.disk().probeIdleDrives();
     return probes
         .refresh()
         .thenAcceptBoth(parts.shortWrites().settled(), (_, _) -> {})
-        .thenCompose(_ -> own.handle(call));
+        .thenCompose(_ -> own.answerAfresh());
   }
 
   /** Whether a report has all that failure detection and revoked keys must not wait for. */
@@ -227,7 +236,7 @@ final class PeerSurvey implements Survey {
 
   @Override
   public void start() {
-    peers.server().register(ClusterStatusSource.PATH, this::answer);
+    peers.server().serve(responders());
     probes.start();
     local.start(Duration.ofMinutes(10));
     // It may wait for the index and for locks, unlike the one that watches the other nodes.

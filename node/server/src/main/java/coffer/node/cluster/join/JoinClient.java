@@ -2,7 +2,7 @@ package coffer.node.cluster.join;
 
 import coffer.node.config.StartException;
 import coffer.node.peer.PeerException;
-import coffer.node.peer.UnauthenticatedCall;
+import coffer.node.peer.PeerRefusal;
 import coffer.node.peer.tls.TlsException;
 import coffer.stage.Reason;
 import java.io.IOException;
@@ -10,7 +10,7 @@ import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
-import java.util.Arrays;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -21,7 +21,6 @@ import javax.net.ssl.TrustManager;
  * The client side of joining a cluster, which requests the keys and members from one of its nodes.
  */
 public final class JoinClient {
-  private static final int TIMEOUT_MILLIS = 10_000;
 
   private JoinClient() {}
 
@@ -35,16 +34,12 @@ public final class JoinClient {
   public static JoinReply join(String host, int port, String clusterId, String token) {
     var parsed = JoinToken.parse(token.strip());
     var where = "the node at " + host + ":" + port;
-    byte[] answer;
+    var request = JoinRecords.encode(new JoinRecords.Request(clusterId, parsed.proof()));
+    JoinReply reply;
     try {
-      answer =
-          UnauthenticatedCall.post(
-              context(clusterId, parsed),
-              host,
-              port,
-              JoinServer.PATH,
-              JoinRecords.encode(new JoinRecords.Request(clusterId, parsed.proof())),
-              TIMEOUT_MILLIS);
+      reply = JoinServer.JOIN.askAt(context(clusterId, parsed), host, port, request);
+    } catch (PeerException.Unreadable unreadable) {
+      throw new StartException(where + " responded in the format of an unknown release of Coffer");
     } catch (PeerException refused) {
       throw new StartException(reason(where, refused));
     } catch (SSLException untrusted) {
@@ -62,17 +57,10 @@ public final class JoinClient {
     } catch (IOException failed) {
       throw new StartException("cannot reach " + where + " to join: " + Reason.of(failed));
     }
-    try {
-      var reply = JoinRecords.decodeReply(answer);
-      if (!MessageDigest.isEqual(JoinToken.hash(reply.authority()), parsed.authority())) {
-        throw new StartException(where + " returned a certificate authority that is not its own");
-      }
-      return reply;
-    } catch (IOException malformed) {
-      throw new StartException(where + " responded in the format of an unknown release of Coffer");
-    } finally {
-      Arrays.fill(answer, (byte) 0);
+    if (!MessageDigest.isEqual(JoinToken.hash(reply.authority()), parsed.authority())) {
+      throw new StartException(where + " returned a certificate authority that is not its own");
     }
+    return reply;
   }
 
   private static boolean isOutOfDate(Throwable failure) {
@@ -83,17 +71,25 @@ public final class JoinClient {
                     || cause instanceof CertificateNotYetValidException);
   }
 
-  private static String reason(String where, PeerException refused) {
-    return switch (refused.status()) {
-      case JoinServer.WRONG_TOKEN -> where + " does not know the join token";
-      case JoinServer.EXPIRED ->
-          "the join token has expired: create a new one with 'coffer token' on a node";
-      case JoinServer.OTHER_CLUSTER -> where + " belongs to another cluster";
-      case JoinServer.TOO_MANY ->
+  private static String reason(String where, PeerException failed) {
+    var refusal =
+        failed instanceof PeerException.Refused refused ? refused.refusal() : PeerRefusal.FAILED;
+    return switch (refusal) {
+      case WRONG_TOKEN -> where + " does not know the join token";
+      case GONE -> "the join token has expired: create a new one with 'coffer token' on a node";
+      case CONFLICT -> where + " belongs to another cluster";
+      case BUSY ->
           where + " refuses attempts from this address for a minute, because too many have failed";
-      case 503 -> where + " is still starting: try again";
-      default -> where + " refused to let this node join (" + refused.getMessage() + ")";
+      // A node of release 0.5.0 that is starting forbids the call.
+      case STARTING, FORBIDDEN -> where + " is still starting: try again";
+      default -> where + " refused to let this node join (" + detail(failed) + ")";
     };
+  }
+
+  private static String detail(PeerException failed) {
+    return failed instanceof PeerException.Refused refused
+        ? refused.refusal().name().toLowerCase(Locale.ROOT)
+        : Reason.of(failed);
   }
 
   private static SSLContext context(String clusterId, JoinToken token) {

@@ -1,35 +1,44 @@
 package coffer.node.cluster.layout;
 
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.index.GroupRows;
 import coffer.node.index.record.NodeCapacity;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
-import coffer.node.peer.PeerHandler;
+import coffer.node.peer.PeerPath;
+import coffer.node.peer.PeerRefusal;
+import coffer.node.peer.Responder;
 import coffer.node.peer.partition.IncompleteListException;
 import coffer.node.peer.placement.GroupDirectory.Group;
-import coffer.node.peer.placement.Placement;
-import java.nio.charset.StandardCharsets;
+import coffer.node.peer.route.BodyCodec;
+import coffer.node.peer.route.Nothing;
+import coffer.node.peer.route.PeerRoute;
+import coffer.node.peer.route.RequestCodec;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** The calls between nodes for what they hold and can hold, both sides. Bodies are JSON. */
-final class CapacityCalls implements PeerHandler {
-  static final String PATH = "/layout/";
-  private static final String CAPACITY = "capacity";
-  private static final String STORED = "stored/";
-  private static final byte[] NOTHING = {};
-  private static final Duration CAPACITY_TIMEOUT = Duration.ofSeconds(2);
-  private static final Duration STORED_TIMEOUT = Duration.ofSeconds(20);
+/** The calls between nodes for what they hold and can hold, both sides. */
+final class CapacityCalls {
+  private static final PeerRoute<Nothing, NodeCapacity> CAPACITY =
+      new PeerRoute<>(
+          PeerPath.CAPACITY,
+          BodyCodec.EMPTY,
+          BodyCodec.json(NodeCapacity.class),
+          Duration.ofSeconds(2));
+
+  /** The request is the name of a group. */
+  private static final PeerRoute<String, StoredBytes> STORED =
+      new PeerRoute<>(
+          PeerPath.STORED_BYTES,
+          RequestCodec.inPath(group -> group, group -> group),
+          BodyCodec.json(StoredBytes.class),
+          Duration.ofSeconds(20));
 
   private final Members members;
   private final PeerCalls calls;
@@ -47,36 +56,24 @@ final class CapacityCalls implements PeerHandler {
     this.groups = groups;
   }
 
-  @Override
-  public CompletionStage<Answer> handle(Call call) {
-    if (call.path().equals(CAPACITY)) {
-      return CompletableFuture.completedStage(json(own.get()));
-    }
-    return CompletableFuture.supplyAsync(
-        () ->
-            groups.stream()
-                .filter(rows -> call.path().equals(STORED + rows.group()))
-                .findFirst()
-                .map(rows -> json(StoredBytes.of(rows)))
-                .orElseGet(() -> new Answer.Refused(404, "unknown call")),
-        Thread::startVirtualThread);
-  }
-
-  private static Answer json(Object value) {
-    return new Answer.Whole(StatusPage.json(value).getBytes(StandardCharsets.UTF_8));
+  List<Responder> responders() {
+    return List.of(
+        CAPACITY.answerNow((_, _) -> own.get()),
+        STORED.answerBlocking(
+            (_, group) ->
+                groups.stream()
+                    .filter(rows -> rows.group().equals(group))
+                    .findFirst()
+                    .map(StoredBytes::of)
+                    .orElseThrow(() -> PeerRefusal.NOT_FOUND.because("no replica of that group"))));
   }
 
   /** The capacities of the nodes that answer, by id. Blocks for two seconds at most. */
   Map<String, NodeCapacity> capacities() {
-    var asked = new HashMap<String, CompletableFuture<Optional<NodeCapacity>>>();
-    for (var node : members.all()) {
-      if (!isSelf(node) && node.state() != Member.State.JOINING) {
-        asked.put(node.nodeId(), ask(node, CAPACITY, CAPACITY_TIMEOUT, NodeCapacity.class));
-      }
-    }
-    var answers = new HashMap<String, NodeCapacity>();
-    answers.put(members.self().nodeId(), own.get());
-    asked.forEach((nodeId, answer) -> answer.join().ifPresent(one -> answers.put(nodeId, one)));
+    var joined = members.others().stream().filter(node -> node.state() != Member.State.JOINING);
+    var asked = CAPACITY.askAll(calls, joined.toList(), Nothing.NOTHING);
+    var answers = new HashMap<>(Map.of(members.self().nodeId(), own.get()));
+    answers.putAll(asked.join().byNodeId());
     return answers;
   }
 
@@ -97,19 +94,17 @@ final class CapacityCalls implements PeerHandler {
     return counted(group)
         .or(
             () ->
-                members.all().stream()
+                members.others().stream()
                     .filter(group::isHeldBy)
-                    .filter(node -> !isSelf(node) && answering.contains(node.nodeId()))
-                    .map(
-                        node -> ask(node, STORED + group.name(), STORED_TIMEOUT, StoredBytes.class))
-                    .flatMap(answer -> answer.join().stream())
+                    .filter(node -> answering.contains(node.nodeId()))
+                    .flatMap(node -> STORED.askOrEmpty(calls, node, group.name()).join().stream())
                     .findFirst());
   }
 
   /** As {@link Region#unreachable}. Never blocks. */
   Set<String> unreachable() {
-    return members.all().stream()
-        .filter(node -> !isSelf(node) && !calls.reachable(node))
+    return members.others().stream()
+        .filter(node -> !calls.reachable(node))
         .map(Member::nodeId)
         .collect(Collectors.toSet());
   }
@@ -123,18 +118,5 @@ final class CapacityCalls implements PeerHandler {
     } catch (IncompleteListException building) {
       return Optional.empty();
     }
-  }
-
-  private boolean isSelf(Member node) {
-    return Placement.same(node, members.self());
-  }
-
-  private <T> CompletableFuture<Optional<T>> ask(
-      Member node, String path, Duration timeout, Class<T> type) {
-    return calls
-        .call(node, PATH + path, NOTHING, timeout)
-        .thenApply(answer -> Optional.of(StatusPage.parse(answer, type)))
-        .exceptionally(_ -> Optional.empty())
-        .toCompletableFuture();
   }
 }

@@ -78,7 +78,7 @@ public final class Layouts implements AutoCloseable {
 
   /** Starts on a node of a cluster. */
   public void start(PeerServer server) {
-    server.register(CapacityCalls.PATH, calls);
+    server.serve(calls.responders());
     index.events().onMembers(_ -> review());
     review();
   }

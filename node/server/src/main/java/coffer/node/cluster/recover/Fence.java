@@ -1,25 +1,22 @@
 package coffer.node.cluster.recover;
 
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.DataFolder;
 import coffer.node.config.StartException;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
-import coffer.node.peer.PeerException;
-import coffer.node.peer.PeerHandler;
-import coffer.node.peer.PeerServer;
-import coffer.stage.StageFailure;
-import java.nio.charset.StandardCharsets;
+import coffer.node.peer.PeerPath;
+import coffer.node.peer.PeerRefusal;
+import coffer.node.peer.Responder;
+import coffer.node.peer.route.BodyCodec;
+import coffer.node.peer.route.PeerRoute;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
 
 /**
  * The node ids and Raft peer ids that recoveries and successors have shut out of the cluster for
@@ -29,15 +26,23 @@ import java.util.concurrent.CompletionStage;
  * <p>The list only grows. It is a file of each data folder and not a row, since it is needed when
  * no group can commit; nodes copy it from each other. Safe for use by several threads.
  */
-public final class Fence implements PeerHandler {
-  /** Answers with the ids, as JSON. */
-  public static final String PATH = "/fenced";
-
-  /** The body of the call from a node whose index is not open, and which may not have joined. */
-  static final String STARTING = "starting";
-
-  /** Enough for the first handshake of a JVM that starts on a busy machine. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+public final class Fence {
+  /**
+   * Asks for the fenced ids. The request is the index of the last entry of the region that the
+   * caller has applied; a node whose index is not open, and which may not have joined, has none.
+   * The timeout is enough for the first handshake of a JVM that starts on a busy machine.
+   */
+  static final PeerRoute<OptionalLong, List<String>> FENCED =
+      new PeerRoute<>(
+          PeerPath.FENCED,
+          BodyCodec.TEXT.as(
+              applied -> applied.isPresent() ? Long.toString(applied.getAsLong()) : "starting",
+              text ->
+                  text.matches("[0-9]{1,18}")
+                      ? OptionalLong.of(Long.parseLong(text))
+                      : OptionalLong.empty()),
+          BodyCodec.jsonList(String.class),
+          Duration.ofSeconds(5));
 
   private final DataFolder folder;
   private volatile Set<String> ids;
@@ -94,32 +99,25 @@ public final class Fence implements PeerHandler {
 
   /** Adds what other nodes know; those that are fenced or do not answer are left out. Blocks. */
   public void learnFrom(List<Member> others, PeerCalls calls, Member self) {
-    learnFrom(others, calls, self, STARTING);
+    learnFrom(others, calls, self, OptionalLong.empty());
   }
 
   /**
-   * @param body see {@link RemovalNotices}
+   * @param applied see {@link RemovalNotices}
    * @return the notices of those that say that this node has been removed
    */
-  List<String> learnFrom(List<Member> others, PeerCalls calls, Member self, String body) {
-    var answers =
-        others.stream()
-            .filter(other -> !covers(ids, other))
-            .map(other -> calls.call(other, PATH, body.getBytes(StandardCharsets.UTF_8), TIMEOUT))
-            .map(call -> call.thenApply(answer -> StatusPage.parse(answer, String[].class)))
-            .toList();
+  List<String> learnFrom(List<Member> others, PeerCalls calls, Member self, OptionalLong applied) {
+    var unfenced = others.stream().filter(other -> !covers(ids, other)).toList();
+    var replies = FENCED.askAll(calls, unfenced, applied).join();
     var learned = new HashSet<String>();
+    replies.values().forEach(learned::addAll);
     var notices = new ArrayList<String>();
-    for (var answer : answers) {
-      try {
-        learned.addAll(List.of(answer.toCompletableFuture().join()));
-      } catch (CompletionException failure) {
-        if (PeerException.hasStatus(failure, RemovalNotices.REMOVED)) {
-          notices.add(String.valueOf(StageFailure.cause(failure).getMessage()));
-        }
-        if (PeerServer.saysFenced(StageFailure.cause(failure))) {
-          learned.add(self.nodeId());
-        }
+    for (var failed : replies.failures()) {
+      if (PeerRefusal.GONE.caused(failed.failure())) {
+        notices.add(String.valueOf(failed.failure().getMessage()));
+      }
+      if (PeerRefusal.FENCED.caused(failed.failure())) {
+        learned.add(self.nodeId());
       }
     }
     if (covers(learned, self)) {
@@ -131,9 +129,8 @@ public final class Fence implements PeerHandler {
     return notices;
   }
 
-  @Override
-  public CompletionStage<Answer> handle(Call call) {
-    return CompletableFuture.completedStage(
-        new Answer.Whole(StatusPage.json(ids).getBytes(StandardCharsets.UTF_8)));
+  /** The answers of a node that cannot yet send {@link RemovalNotices}. */
+  public Responder responder() {
+    return FENCED.answerNow((_, _) -> List.copyOf(ids));
   }
 }

@@ -8,6 +8,7 @@ import coffer.worker.Worker;
 import coffer.worker.Workers;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -55,7 +56,7 @@ public final class FenceWatch {
   private void ask(List<Member> others) {
     var self = index.members().orElseThrow().self();
     long applied = index.replicas().getFirst().rows().applied().index();
-    var notices = fence.learnFrom(others, calls, self, Long.toString(applied));
+    var notices = fence.learnFrom(others, calls, self, OptionalLong.of(applied));
     if (!notices.isEmpty() && !quorumLists(self)) {
       // The erasure comes first, since a node that is fenced never gets a notice again.
       erasure.runIfKeyIsAmong(
@@ -82,10 +83,7 @@ public final class FenceWatch {
       restart.run();
       return;
     }
-    var members = index.members().orElseThrow();
-    var self = members.self();
-    var others =
-        members.all().stream().filter(each -> !each.nodeId().equals(self.nodeId())).toList();
+    var others = index.members().orElseThrow().others();
     if (others.isEmpty()) {
       return;
     }

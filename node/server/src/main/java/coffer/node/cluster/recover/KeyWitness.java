@@ -2,14 +2,14 @@ package coffer.node.cluster.recover;
 
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
-import coffer.node.peer.PeerHandler.Answer;
-import coffer.node.peer.UnauthenticatedHandler;
-import java.net.InetAddress;
-import java.nio.charset.StandardCharsets;
+import coffer.node.peer.PeerPath;
+import coffer.node.peer.PeerRefusal;
+import coffer.node.peer.Responder;
+import coffer.node.peer.route.BodyCodec;
+import coffer.node.peer.route.Nothing;
+import coffer.node.peer.route.PeerRoute;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -21,38 +21,45 @@ import org.jspecify.annotations.NullMarked;
  * @param rootKeys the fingerprints of the member's root key and of those that it has replaced
  */
 @NullMarked
-public record KeyWitness(Fence fence, List<String> rootKeys) implements UnauthenticatedHandler {
-  /** The body is {@code NODE-ID FINGERPRINT}. */
-  public static final String PATH = "/fenced/key";
+public record KeyWitness(Fence fence, List<String> rootKeys) {
+  private static final PeerRoute<Claim, Nothing> CONFIRM =
+      new PeerRoute<>(
+          PeerPath.KEY_WITNESS,
+          BodyCodec.TEXT.as(Claim::text, Claim::parse),
+          BodyCodec.EMPTY,
+          Duration.ofSeconds(5));
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+  /** That a node is fenced, and that a member has the root key with this fingerprint. */
+  private record Claim(String nodeId, String rootKey) {
+    String text() {
+      return nodeId + " " + rootKey;
+    }
 
-  @Override
-  public CompletionStage<Answer> handle(InetAddress from, byte[] body) {
-    var words = new String(body, StandardCharsets.UTF_8).split(" ", -1);
-    // A member that is fenced itself may be about to erase its own key.
-    boolean confirms =
-        words.length == 2
-            && fence.refusal().isEmpty()
-            && fence.shutsOut(words[0])
-            && rootKeys.contains(words[1]);
-    return CompletableFuture.completedStage(
-        confirms ? new Answer.Whole(new byte[0]) : new Answer.Refused(404, "not confirmed"));
+    static Claim parse(String text) {
+      var words = text.split(" ", 2);
+      return new Claim(words[0], words[1]);
+    }
+  }
+
+  public Responder responder() {
+    return CONFIRM.answerNow(
+        (_, claim) -> {
+          // A member that is fenced itself may be about to erase its own key.
+          if (fence.refusal().isPresent()
+              || !fence.shutsOut(claim.nodeId())
+              || !rootKeys.contains(claim.rootKey())) {
+            throw PeerRefusal.NOT_FOUND.because("not confirmed");
+          }
+          return Nothing.NOTHING;
+        });
   }
 
   /** Asks the members side by side, for a fenced node, and erases if one confirms. Blocks. */
   public static void eraseIfConfirmed(
       KeyErasure erasure, String nodeId, Fence own, List<Member> members, PeerCalls calls) {
-    var body = (nodeId + " " + erasure.fingerprint()).getBytes(StandardCharsets.UTF_8);
-    var answers =
-        members.stream()
-            .filter(member -> !Fence.covers(own.ids(), member))
-            .map(member -> calls.call(member, PATH, body, TIMEOUT))
-            .map(call -> call.handle((_, failure) -> failure == null).toCompletableFuture())
-            .toList();
+    var unfenced = members.stream().filter(member -> !Fence.covers(own.ids(), member)).toList();
+    var replies = CONFIRM.askAll(calls, unfenced, new Claim(nodeId, erasure.fingerprint())).join();
     erasure.runIfKeyIsAmong(
-        answers.stream().anyMatch(CompletableFuture::join)
-            ? List.of(erasure.fingerprint())
-            : List.of());
+        replies.values().isEmpty() ? List.of() : List.of(erasure.fingerprint()));
   }
 }

@@ -2,13 +2,12 @@ package coffer.node.cluster.recover;
 
 import coffer.node.cluster.recover.RecoveryHandler.NewQuorum;
 import coffer.node.cluster.recover.RecoveryPlan.LostGroup;
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.cluster.topology.VoterPolicy;
 import coffer.node.config.StartException;
 import coffer.node.index.log.LogMembers;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
-import java.nio.charset.StandardCharsets;
+import coffer.node.peer.route.PeerRoute;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -25,7 +24,7 @@ import java.util.stream.Collectors;
  */
 final class QuorumRecovery {
   private static final Duration PAUSE = Duration.ofSeconds(1);
-  private static final Duration CALL_MAX = Duration.ofSeconds(20);
+
   private static final Duration FORMED_MAX = Duration.ofMinutes(5);
 
   private final PeerCalls calls;
@@ -133,12 +132,12 @@ final class QuorumRecovery {
             .findFirst()
             .orElse(plan.survivors().getFirst());
     var lost = plan.removed().stream().map(Member::nodeId).toList();
-    return List.of(StatusPage.parse(call(asked, RecoveryHandler.LOSS, lost), LayoutLoss[].class));
+    return call(asked, RecoveryHandler.LOSS, lost);
   }
 
   private void carryOut(RecoveryPlan plan) {
     for (var survivor : plan.survivors()) {
-      call(survivor, RecoveryHandler.FENCE, plan.fenced());
+      call(survivor, RecoveryHandler.FENCE, List.copyOf(plan.fenced()));
     }
     operator.tell("coffer: the lost nodes are fenced");
     plan.lost().stream()
@@ -194,17 +193,13 @@ final class QuorumRecovery {
         .isPresent();
   }
 
-  private byte[] call(Survivor survivor, String step, Object argument) {
-    var body = StatusPage.json(argument).getBytes(StandardCharsets.UTF_8);
+  private <Q, A> A call(Survivor survivor, PeerRoute<Q, A> step, Q request) {
     try {
-      return calls
-          .call(survivor.self(), RecoveryHandler.PATH + step, body, CALL_MAX)
-          .toCompletableFuture()
-          .join();
+      return step.ask(calls, survivor.self(), request).join();
     } catch (CompletionException failed) {
       throw new StartException(
           "node %s has not confirmed the step \"%s\": see its log, and run coffer recover again"
-              .formatted(PlanText.name(survivor.self()), step));
+              .formatted(PlanText.name(survivor.self()), RecoveryHandler.nameOf(step)));
     }
   }
 }

@@ -1,40 +1,54 @@
 package coffer.node.cluster.recover;
 
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.index.IndexNode;
 import coffer.node.index.log.LogMembers;
 import coffer.node.index.log.raft.ForcedQuorum;
-import coffer.node.peer.PeerHandler;
+import coffer.node.peer.PeerPath;
+import coffer.node.peer.PeerRefusal;
+import coffer.node.peer.Responder;
 import coffer.node.peer.placement.ChosenGroup;
+import coffer.node.peer.route.BodyCodec;
+import coffer.node.peer.route.Nothing;
+import coffer.node.peer.route.PeerRoute;
 import coffer.stage.Reason;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A survivor's side of {@link QuorumRecovery}. Bodies are JSON. */
-public final class RecoveryHandler implements PeerHandler {
-  public static final String PATH = "/recover/";
+/** A survivor's side of {@link QuorumRecovery}. */
+public final class RecoveryHandler {
+  private static final Duration STEP_TIMEOUT = Duration.ofSeconds(20);
+  private static final BodyCodec<List<String>> IDS = BodyCodec.jsonList(String.class);
 
-  /** Answers with a {@link Survivor}. */
-  static final String HOLDINGS = "holdings";
+  static final PeerRoute<Nothing, Survivor> HOLDINGS =
+      new PeerRoute<>(
+          PeerPath.RECOVERY_HOLDINGS,
+          BodyCodec.EMPTY,
+          BodyCodec.json(Survivor.class),
+          Duration.ofSeconds(5));
 
-  /** Takes a list of node ids, and answers with a list of {@link LayoutLoss}es. */
-  static final String LOSS = "loss";
+  /** Asks what is lost without the nodes with these ids. */
+  static final PeerRoute<List<String>, List<LayoutLoss>> LOSS =
+      new PeerRoute<>(
+          PeerPath.RECOVERY_LOSS, IDS, BodyCodec.jsonList(LayoutLoss.class), STEP_TIMEOUT);
 
-  /** Takes a list of ids for the {@link Fence}. */
-  static final String FENCE = "fence";
+  /** Adds ids to the {@link Fence}. */
+  static final PeerRoute<List<String>, Nothing> FENCE =
+      new PeerRoute<>(PeerPath.RECOVERY_FENCE, IDS, BodyCodec.EMPTY, STEP_TIMEOUT);
 
-  /** Takes a list of {@link NewQuorum}s, and restarts the node. */
-  static final String FORM = "form";
+  /** Restarts the node as the only voter of some groups. */
+  static final PeerRoute<List<NewQuorum>, Nothing> FORM =
+      new PeerRoute<>(
+          PeerPath.RECOVERY_FORM,
+          BodyCodec.jsonList(NewQuorum.class),
+          BodyCodec.EMPTY,
+          STEP_TIMEOUT);
 
   private static final Logger LOG = LoggerFactory.getLogger(RecoveryHandler.class);
-  private static final Answer DONE = new Answer.Whole(new byte[0]);
 
   /** See {@link ForcedQuorum#request}. */
   record NewQuorum(String group, long term, LogMembers members) {}
@@ -55,32 +69,34 @@ public final class RecoveryHandler implements PeerHandler {
     this.restart = restart;
   }
 
-  @Override
-  public CompletionStage<Answer> handle(Call call) {
-    return CompletableFuture.supplyAsync(() -> answer(call), Thread::startVirtualThread);
+  public List<Responder> responders() {
+    return List.of(
+        step(HOLDINGS, (_, _) -> holdings()),
+        step(LOSS, (_, lost) -> LayoutLoss.of(index.view().map(), Set.copyOf(lost))),
+        step(
+            FENCE,
+            (_, ids) -> {
+              fence.add(ids);
+              return Nothing.NOTHING;
+            }),
+        step(FORM, (_, quorums) -> form(quorums)));
   }
 
-  private Answer answer(Call call) {
-    try {
-      return switch (call.path()) {
-        case HOLDINGS ->
-            new Answer.Whole(StatusPage.json(holdings()).getBytes(StandardCharsets.UTF_8));
-        case LOSS -> {
-          var lost = Set.copyOf(List.of(StatusPage.parse(call.body(), String[].class)));
-          var losses = LayoutLoss.of(index.view().map(), lost);
-          yield new Answer.Whole(StatusPage.json(losses).getBytes(StandardCharsets.UTF_8));
-        }
-        case FENCE -> {
-          fence.add(List.of(StatusPage.parse(call.body(), String[].class)));
-          yield DONE;
-        }
-        case FORM -> form(List.of(StatusPage.parse(call.body(), NewQuorum[].class)));
-        default -> new Answer.Refused(404, "no such step");
-      };
-    } catch (IOException | RuntimeException failed) {
-      LOG.warn("the step \"{}\" of a recovery failed: {}", call.path(), Reason.of(failed));
-      return new Answer.Refused(503, "the step failed");
-    }
+  /** The last part of the route's path. */
+  static String nameOf(PeerRoute<?, ?> step) {
+    var path = step.path().text();
+    return path.substring(path.lastIndexOf('/') + 1);
+  }
+
+  private static <Q, A> Responder step(PeerRoute<Q, A> route, PeerRoute.Handler<Q, A> handler) {
+    return route
+        .answerBlocking(handler)
+        .refusingFailures(
+            failure -> {
+              LOG.warn(
+                  "the step \"{}\" of a recovery failed: {}", nameOf(route), Reason.of(failure));
+              return PeerRefusal.UNAVAILABLE.because("the step failed");
+            });
   }
 
   private Survivor holdings() {
@@ -107,13 +123,13 @@ public final class RecoveryHandler implements PeerHandler {
     return new Survivor(members.self(), members.all(), replicas, fence.ids(), chosen);
   }
 
-  private Answer form(List<NewQuorum> quorums) throws IOException {
+  private Nothing form(List<NewQuorum> quorums) throws IOException {
     for (var quorum : quorums) {
       ForcedQuorum.request(logs, quorum.group, quorum.term, quorum.members);
       LOG.warn("coffer recover makes this node the only voter of {}", quorum.group);
     }
     // The server finishes calls in progress before it closes.
     Thread.startVirtualThread(restart);
-    return DONE;
+    return Nothing.NOTHING;
   }
 }

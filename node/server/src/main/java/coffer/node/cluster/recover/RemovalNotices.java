@@ -1,14 +1,17 @@
 package coffer.node.cluster.recover;
 
-import coffer.node.peer.PeerHandler;
-import java.nio.charset.StandardCharsets;
+import coffer.node.peer.PeerRefusal;
+import coffer.node.peer.Responder;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -21,6 +24,7 @@ import java.util.stream.Stream;
  * a snapshot can, so the caller sends the index of the last region's entry that it has applied, and
  * a shorter history removes nobody.
  *
+ * @param fenced the ids of the {@link Fence}
  * @param listed whether this node's rows, which may be stale, list the node with an id
  * @param confirmedAbsent whether the current rows lack it; fails without a quorum
  * @param applied the index of the last entry of the region that this node has applied
@@ -28,34 +32,28 @@ import java.util.stream.Stream;
  *     which the caller decides on its {@link KeyErasure}
  */
 public record RemovalNotices(
-    PeerHandler fence,
+    Supplier<Set<String>> fenced,
     Predicate<String> listed,
     Function<String, CompletionStage<Boolean>> confirmedAbsent,
     LongSupplier applied,
-    List<String> rootKeys)
-    implements PeerHandler {
-  /** The status of the notice. */
-  static final int REMOVED = 410;
+    List<String> rootKeys) {
 
   private static final String NOTICE = "removed";
 
   /** Shorter than the caller waits, which must get the fenced ids without a quorum too. */
   private static final long CONFIRMATION_SECONDS_MAX = 3;
 
-  @Override
-  public CompletionStage<Answer> handle(Call call) {
-    var nodeId = call.caller().node();
-    if (listed.test(nodeId)) {
-      return fence.handle(call);
-    }
-    var body = new String(call.body(), StandardCharsets.UTF_8);
-    return body.matches("[0-9]{1,18}")
-        ? noticeIfRemoved(call, Long.parseLong(body))
-        : fence.handle(call);
+  public Responder responder() {
+    return Fence.FENCED.answerLater(
+        (caller, appliedByCaller) ->
+            isRemoved(caller.node(), appliedByCaller).thenApply(this::answer));
   }
 
-  private String notice() {
-    return NOTICE + " " + String.join(" ", rootKeys);
+  private List<String> answer(boolean removed) {
+    if (removed) {
+      throw PeerRefusal.GONE.because(NOTICE + " " + String.join(" ", rootKeys));
+    }
+    return List.copyOf(fenced.get());
   }
 
   /** The fingerprints in the message of a notice. Release 0.5.0 sends none. */
@@ -63,18 +61,16 @@ public record RemovalNotices(
     return Stream.of(notice.split(" ")).skip(1).toList();
   }
 
-  private CompletionStage<Answer> noticeIfRemoved(Call call, long appliedByCaller) {
+  private CompletionStage<Boolean> isRemoved(String nodeId, OptionalLong appliedByCaller) {
+    if (listed.test(nodeId) || appliedByCaller.isEmpty()) {
+      return CompletableFuture.completedStage(false);
+    }
     return confirmedAbsent
-        .apply(call.caller().node())
+        .apply(nodeId)
         .handle(
             (absent, failure) ->
-                failure == null && absent && applied.getAsLong() >= appliedByCaller)
+                failure == null && absent && applied.getAsLong() >= appliedByCaller.getAsLong())
         .toCompletableFuture()
-        .completeOnTimeout(false, CONFIRMATION_SECONDS_MAX, TimeUnit.SECONDS)
-        .thenCompose(
-            removed ->
-                removed
-                    ? CompletableFuture.completedStage(new Answer.Refused(REMOVED, notice()))
-                    : fence.handle(call));
+        .completeOnTimeout(false, CONFIRMATION_SECONDS_MAX, TimeUnit.SECONDS);
   }
 }

@@ -1,13 +1,11 @@
 package coffer.node.cluster.recover;
 
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.StartException;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
-import coffer.node.peer.PeerServer;
-import coffer.stage.StageFailure;
-import java.time.Duration;
+import coffer.node.peer.PeerRefusal;
+import coffer.node.peer.route.Nothing;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -16,12 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 /** The search for the nodes of a cluster that still run. Blocks. */
 final class Survivors {
-  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final PeerCalls calls;
   private final Map<String, Member> known = new TreeMap<>();
@@ -49,31 +44,22 @@ final class Survivors {
   /** Asks the known members, and those that they know. */
   Round ask() {
     var survivors = new LinkedHashMap<String, Survivor>();
-    var asked = new LinkedHashMap<String, Member>();
-    while (!asked.keySet().containsAll(known.keySet())) {
-      var answers = new LinkedHashMap<Member, CompletableFuture<byte[]>>();
-      for (var member : known.values()) {
-        if (asked.putIfAbsent(member.nodeId(), member) == null) {
-          var path = RecoveryHandler.PATH + RecoveryHandler.HOLDINGS;
-          answers.put(member, calls.call(member, path, new byte[0], TIMEOUT).toCompletableFuture());
+    var asked = new HashSet<String>();
+    while (!asked.containsAll(known.keySet())) {
+      var next = known.values().stream().filter(node -> !asked.contains(node.nodeId())).toList();
+      asked.addAll(known.keySet());
+      var replies = RecoveryHandler.HOLDINGS.askAll(calls, next, Nothing.NOTHING).join();
+      for (var survivor : replies.values()) {
+        survivors.put(survivor.self().nodeId(), survivor);
+        reached.add(survivor.self().nodeId());
+        survivor.members().forEach(other -> known.putIfAbsent(other.nodeId(), other));
+        known.put(survivor.self().nodeId(), survivor.self());
+      }
+      for (var failed : replies.failures()) {
+        if (runs(failed.failure())) {
+          reached.add(failed.node().nodeId());
         }
       }
-      answers.forEach(
-          (member, answer) -> {
-            try {
-              var survivor = StatusPage.parse(answer.join(), Survivor.class);
-              survivors.put(survivor.self().nodeId(), survivor);
-              reached.add(survivor.self().nodeId());
-              survivor.members().forEach(other -> known.putIfAbsent(other.nodeId(), other));
-              known.put(survivor.self().nodeId(), survivor.self());
-            } catch (CompletionException failed) {
-              if (runs(StageFailure.cause(failed))) {
-                reached.add(member.nodeId());
-              }
-            } catch (IllegalArgumentException unreadable) {
-              reached.add(member.nodeId());
-            }
-          });
     }
     // One that an interrupted recovery has fenced stays lost, should it answer before it stops.
     var fenced = survivors.values().stream().flatMap(each -> each.fenced().stream()).toList();
@@ -92,16 +78,17 @@ final class Survivors {
     return new Round(plan, unready);
   }
 
-  private static boolean runs(Throwable failure) {
-    if (PeerServer.saysFenced(failure)) {
-      throw new StartException(
-          "this folder's node was fenced by an earlier recovery: use the folder of a survivor");
-    }
-    if (PeerServer.saysNotAMember(failure)) {
-      throw new StartException(
-          "a running node does not know this folder's node as a member: use the folder of a"
-              + " member");
-    }
-    return failure instanceof PeerException peer && peer.kind() == PeerException.Kind.REFUSED;
+  private static boolean runs(PeerException failure) {
+    return switch (failure) {
+      case PeerException.Refused refused when refused.refusal() == PeerRefusal.FENCED ->
+          throw new StartException(
+              "this folder's node was fenced by an earlier recovery: use the folder of a survivor");
+      case PeerException.NotAdmitted _ ->
+          throw new StartException(
+              "a running node does not know this folder's node as a member: use the folder of a"
+                  + " member");
+      case PeerException.Refused _, PeerException.Unreadable _ -> true;
+      case PeerException.Unreached _, PeerException.Unanswered _ -> false;
+    };
   }
 }

@@ -60,7 +60,7 @@ public final class KeyStatus {
       return new PeerKeys(List.of());
     }
     try (var access = ClusterAccess.open(settings, folder)) {
-      return PeerKeys.ask(folder.peers(), folder.nodeId(), access.calls()).get();
+      return PeerKeys.ask(folder.peers(), folder.nodeId(), access.calls()).join();
     }
   }
 

@@ -2,22 +2,27 @@ package coffer.node.cluster.rotation;
 
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.rootkey.Rotation.Stage;
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
+import coffer.node.peer.PeerPath;
+import coffer.node.peer.route.BodyCodec;
+import coffer.node.peer.route.Nothing;
+import coffer.node.peer.route.PeerRoute;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** What the other nodes have answered about their root keys, and what follows from it. */
 record PeerKeys(List<Peer> peers) {
-  static final String PATH = "/root-key";
-
-  /** Enough for the first handshake of a JVM that starts on a busy machine. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+  /** The timeout is enough for the first handshake of a JVM that starts on a busy machine. */
+  static final PeerRoute<Nothing, KeyStanding> STANDING =
+      new PeerRoute<>(
+          PeerPath.ROOT_KEY,
+          BodyCodec.EMPTY,
+          BodyCodec.json(KeyStanding.class),
+          Duration.ofSeconds(5));
 
   /** The answer of one node. */
   sealed interface Peer {
@@ -29,23 +34,21 @@ record PeerKeys(List<Peer> peers) {
   /** It is down, or refuses the question since it is starting. */
   record Silent(String name) implements Peer {}
 
-  /** Asks all members but this node; the result waits for their answers. */
-  static Supplier<PeerKeys> ask(List<Member> members, String self, PeerCalls calls) {
-    var answers =
-        members.stream()
-            .filter(member -> !member.nodeId().equals(self))
-            .map(member -> ask(member, calls))
-            .toList();
-    return () -> new PeerKeys(answers.stream().map(CompletableFuture::join).toList());
+  /** Asks all members but this node. Never fails. */
+  static CompletableFuture<PeerKeys> ask(List<Member> members, String self, PeerCalls calls) {
+    var others = members.stream().filter(member -> !member.nodeId().equals(self)).toList();
+    return STANDING
+        .askAll(calls, others, Nothing.NOTHING)
+        .thenApply(
+            replies ->
+                new PeerKeys(
+                    replies.map(
+                        (node, standing) -> new Known(name(node), standing),
+                        (node, _) -> new Silent(name(node)))));
   }
 
-  private static CompletableFuture<Peer> ask(Member member, PeerCalls calls) {
-    var name = "node %s (%s:%d)".formatted(member.nodeId(), member.host(), member.port());
-    return calls
-        .call(member, PATH, new byte[0], TIMEOUT)
-        .<Peer>thenApply(answer -> new Known(name, StatusPage.parse(answer, KeyStanding.class)))
-        .exceptionally(_ -> new Silent(name))
-        .toCompletableFuture();
+  private static String name(Member node) {
+    return "node %s (%s:%d)".formatted(node.nodeId(), node.host(), node.port());
   }
 
   private Stream<Known> known() {

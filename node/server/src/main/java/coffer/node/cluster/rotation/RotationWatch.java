@@ -4,22 +4,18 @@ import coffer.kms.ring.KeyRing;
 import coffer.kms.rootkey.RootKey;
 import coffer.kms.rootkey.RootKeyRotation;
 import coffer.kms.rootkey.Rotation.Stage;
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.DataFolder;
 import coffer.node.config.StartException;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.PeerCalls;
-import coffer.node.peer.PeerHandler;
+import coffer.node.peer.Responder;
 import coffer.worker.Workers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,9 +24,7 @@ import org.slf4j.LoggerFactory;
  * have that, and rewraps the key ring once all wrap under it. Nodes learn this by asking each
  * other; no node coordinates, and what one has answered stays true.
  */
-public final class RotationWatch implements PeerHandler, AutoCloseable {
-  /** Answers with the {@link KeyStanding}, as JSON. */
-  public static final String PATH = PeerKeys.PATH;
+public final class RotationWatch implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(RotationWatch.class);
   private static final Duration PAUSE = Duration.ofSeconds(1);
@@ -60,7 +54,7 @@ public final class RotationWatch implements PeerHandler, AutoCloseable {
   public Runnable admission() {
     var answers = PeerKeys.ask(folder.peers(), folder.nodeId(), calls);
     return () -> {
-      var refusal = answers.get().refusal(rootKey);
+      var refusal = answers.join().refusal(rootKey);
       if (refusal.isPresent()) {
         throw new StartException(refusal.get());
       }
@@ -81,16 +75,14 @@ public final class RotationWatch implements PeerHandler, AutoCloseable {
   }
 
   private PeerKeys somePeers(IndexNode index) {
-    var self = folder.nodeId();
-    var all = index.members().orElseThrow().all();
-    var asked = rounds.next(all.stream().filter(node -> !node.nodeId().equals(self)).toList());
-    var answers = PeerKeys.ask(asked, self, calls).get();
+    var asked = rounds.next(index.members().orElseThrow().others());
+    var answers = PeerKeys.ask(asked, folder.nodeId(), calls).join();
     rounds.record(asked, answers);
     return answers;
   }
 
   private PeerKeys peers(IndexNode index) {
-    return PeerKeys.ask(index.members().orElseThrow().all(), folder.nodeId(), calls).get();
+    return PeerKeys.ask(index.members().orElseThrow().all(), folder.nodeId(), calls).join();
   }
 
   private void advance(IndexNode index) {
@@ -146,11 +138,8 @@ public final class RotationWatch implements PeerHandler, AutoCloseable {
     }
   }
 
-  @Override
-  public CompletionStage<Answer> handle(Call call) {
-    var json = StatusPage.json(KeyStanding.of(rootKey));
-    return CompletableFuture.completedStage(
-        new Answer.Whole(json.getBytes(StandardCharsets.UTF_8)));
+  public Responder responder() {
+    return PeerKeys.STANDING.answerNow((_, _) -> KeyStanding.of(rootKey));
   }
 
   @Override

@@ -15,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The source of this node's report. */
 public final class ClusterStatusSource {
-  /** The path of the question. */
-  public static final String PATH = "/status";
 
   private final Members members;
   private final IndexNode index;

@@ -8,15 +8,15 @@ import java.util.stream.LongStream;
 /**
  * A report with a number that stays the same while only its {@linkplain ReportFigures figures}
  * change. Every node asks every other each second, and names the edition that it has. If that is
- * still current, the answer has only the figures. A query without an edition, such as {@link
- * Reachability#PROBE_FIRST}, gets plain JSON. Pure.
+ * still current, the answer has only the figures. A question without an edition gets plain JSON.
+ * Pure.
  *
  * @param number {@link #NONE} for a report that came as plain JSON
  */
 record Edition(long number, NodeStatus report) {
   static final long NONE = 0;
 
-  private static final String QUERY = "?edition=";
+  private static final String QUERY = "edition=";
 
   /** The query of a node that has no report yet. */
   static final String FIRST_QUERY = QUERY + NONE;

@@ -1,6 +1,6 @@
 package coffer.node.cluster.status;
 
-import coffer.node.peer.PeerHandler;
+import coffer.node.peer.PeerRefusal;
 import coffer.stage.StageFailure;
 import java.time.Duration;
 import java.util.Map;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * for which neither a request nor the port between nodes may wait. All who ask meanwhile share the
  * next report. Safe for use by several threads.
  */
-public final class OwnReport implements PeerHandler {
+public final class OwnReport {
   /** The age up to which a report is reused: a little less than two ticks of the monitor. */
   static final Duration REUSED_MAX = Duration.ofMillis(450);
 
@@ -48,7 +48,7 @@ public final class OwnReport implements PeerHandler {
       String text,
       boolean repeated,
       long begunNanos,
-      Map<Edition.Form, Answer> answers) {
+      Map<Edition.Form, byte[]> answers) {
     Built followedBy(NodeStatus report, long nanos) {
       var nextText = StatusPage.json(ReportFigures.replace(report, _ -> 0));
       var next = new Edition(edition.number() + (nextText.equals(text) ? 0 : 1), report);
@@ -59,9 +59,8 @@ public final class OwnReport implements PeerHandler {
       return edition.report();
     }
 
-    Answer answerTo(String query) {
-      return answers.computeIfAbsent(
-          edition.formFor(query), form -> new Answer.Whole(edition.answer(form)));
+    byte[] answerTo(String query) {
+      return answers.computeIfAbsent(edition.formFor(query), edition::answer);
     }
   }
 
@@ -121,7 +120,7 @@ public final class OwnReport implements PeerHandler {
    *
    * @param current as for {@link #renewUnless}
    */
-  public CompletionStage<Answer> answerRoutinely(String query, Predicate<NodeStatus> current) {
+  public CompletionStage<byte[]> answerRoutinely(String query, Predicate<NodeStatus> current) {
     var built = last;
     return isReusable(built, current)
         ? CompletableFuture.completedStage(built.answerTo(query))
@@ -162,18 +161,19 @@ public final class OwnReport implements PeerHandler {
     }
   }
 
-  @Override
-  public CompletionStage<Answer> handle(Call call) {
+  /** Answers with a {@link #fresh} report as plain JSON. */
+  public CompletionStage<byte[]> answerAfresh() {
     return answerAfresh("");
   }
 
-  private CompletionStage<Answer> answerAfresh(String query) {
+  private CompletionStage<byte[]> answerAfresh(String query) {
     return fresh()
         .thenApply(_ -> last.answerTo(query))
         .exceptionallyCompose(
             failed ->
-                StageFailure.cause(failed) instanceof RejectedExecutionException
-                    ? CompletableFuture.completedStage(new Answer.Refused(503, "it is stopping"))
-                    : CompletableFuture.failedStage(failed));
+                CompletableFuture.failedStage(
+                    StageFailure.cause(failed) instanceof RejectedExecutionException
+                        ? PeerRefusal.UNAVAILABLE.because("it is stopping")
+                        : failed));
   }
 }

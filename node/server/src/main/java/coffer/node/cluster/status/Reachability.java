@@ -6,7 +6,6 @@ import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
-import coffer.node.peer.PeerServer;
 import coffer.node.runtime.clock.AwakeTime;
 import coffer.stage.Reason;
 import coffer.stage.StageFailure;
@@ -46,16 +45,10 @@ public final class Reachability {
   /** A question may hang on a connection that is dead, so another follows. */
   private static final Duration ASK_AGAIN = Duration.ofSeconds(3);
 
-  /** Long: a late report is better than none, and the next question would need a handshake. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(8);
-
   /** If a report is so old although its node is not slow, this node has not run. */
   private static final Duration STALLED_AFTER = Presence.SLOW_AFTER.plusSeconds(1);
 
   private static final int QUESTIONS_MAX = 3;
-
-  /** The query that has the node probe its links first. */
-  public static final String PROBE_FIRST = "?probe";
 
   private final Members members;
   private final PeerCalls calls;
@@ -121,7 +114,7 @@ public final class Reachability {
    * @param own this node's last report
    */
   public void tick(Predicate<Member> heard, NodeStatus own) {
-    var others = others();
+    var others = members.others();
     var signs = new HashMap<String, Boolean>();
     others.forEach(member -> signs.put(member.nodeId(), heard.test(member)));
     var due = new ArrayList<Member>();
@@ -165,7 +158,7 @@ public final class Reachability {
   /** Asks all nodes now; completes when those that may answer have answered or failed. */
   public CompletableFuture<Void> askAll() {
     var awaited = new ArrayList<CompletableFuture<Void>>();
-    others().forEach(member -> awaited.add(ask(member, true)));
+    members.others().forEach(member -> awaited.add(ask(member, true)));
     return CompletableFuture.allOf(awaited.toArray(CompletableFuture[]::new));
   }
 
@@ -185,10 +178,14 @@ public final class Reachability {
       node.latest = question;
       known = Optional.ofNullable(node.edition);
     }
-    var query = probeFirst ? PROBE_FIRST : known.map(Edition::query).orElse(Edition.FIRST_QUERY);
+    var query = known.map(Edition::query).orElse(Edition.FIRST_QUERY);
+    var news = questions.get();
+    var reply =
+        probeFirst
+            ? StatusRoutes.AFTER_PROBES.ask(calls, member, news)
+            : StatusRoutes.EDITION.ask(calls, member, new StatusRoutes.EditionRequest(query, news));
     var _ =
-        calls
-            .call(member, ClusterStatusSource.PATH + query, questions.get(), TIMEOUT)
+        reply
             .thenApply(
                 answer -> known.isPresent() ? known.get().next(answer) : Edition.read(answer))
             .whenComplete(
@@ -222,18 +219,12 @@ public final class Reachability {
       log(member, "");
     } else if (failure != null && isRefusal(member, StageFailure.cause(failure))) {
       node.presence.refused(now);
-      log(member, reason(StageFailure.cause(failure)));
+      log(member, Reason.of(failure));
     }
   }
 
-  /** Every release answers for its report once it has started. */
-  private static String reason(Throwable refusal) {
-    return PeerServer.saysNoHandler(refusal) ? "it is starting" : Reason.of(refusal);
-  }
-
   private boolean isRefusal(Member member, Throwable failure) {
-    return calls.contact(member) == Contact.REFUSING
-        || (failure instanceof PeerException peer && peer.kind() == PeerException.Kind.REFUSED);
+    return calls.contact(member) == Contact.REFUSING || failure instanceof PeerException.Refused;
   }
 
   private void log(Member member, String reason) {
@@ -266,7 +257,7 @@ public final class Reachability {
 
   /** The present judgement. */
   public synchronized Heard heard() {
-    others().forEach(this::watched);
+    members.others().forEach(this::watched);
     var byNode = new HashMap<String, NodeStatus>();
     watched.forEach((id, node) -> node.presence.report().ifPresent(own -> byNode.put(id, own)));
     var unjudged = in(State.UNJUDGED);
@@ -331,12 +322,5 @@ public final class Reachability {
           }
         });
     return ids.isEmpty() ? Set.of() : Set.copyOf(ids);
-  }
-
-  private List<Member> others() {
-    var self = members.self().nodeId();
-    var others = new ArrayList<>(members.all());
-    others.removeIf(member -> member.nodeId().equals(self));
-    return others;
   }
 }

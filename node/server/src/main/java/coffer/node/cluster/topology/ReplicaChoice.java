@@ -4,13 +4,13 @@ import coffer.node.index.log.LogMembers;
 import coffer.node.index.log.LogPeer;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
-import coffer.node.peer.Traffic;
+import coffer.node.peer.route.Nothing;
+import coffer.node.peer.route.PeerRoute;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
@@ -54,16 +54,12 @@ record ReplicaChoice(PeerCalls calls) {
     Set<String> unheard = ConcurrentHashMap.newKeySet();
 
     unheard.addAll(known.unheard());
-    members.stream()
-        .filter(one -> known.answers(one.raftPeer()) && !one.raftPeer().equals(known.leader()))
-        .map(
-            one ->
-                calls
-                    .call(one, Traffic.PING, new byte[0], UNHEARD_AFTER)
-                    .handle((_, failure) -> failure != null && unheard.add(one.raftPeer()))
-                    .toCompletableFuture())
-        .toList()
-        .forEach(CompletableFuture::join);
+    var asked =
+        members.stream()
+            .filter(one -> known.answers(one.raftPeer()) && !one.raftPeer().equals(known.leader()))
+            .toList();
+    var replies = PeerRoute.PING.within(UNHEARD_AFTER).askAll(calls, asked, Nothing.NOTHING).join();
+    replies.failures().forEach(failed -> unheard.add(failed.node().raftPeer()));
     return new Evidence(known.leader(), known.voters(), known.silent(), unheard);
   }
 

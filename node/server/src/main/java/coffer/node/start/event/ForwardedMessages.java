@@ -1,10 +1,12 @@
 package coffer.node.start.event;
 
-import coffer.kms.ring.RowCodec;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
-import coffer.node.peer.PeerException;
-import coffer.node.peer.PeerHandler;
+import coffer.node.peer.PeerPath;
+import coffer.node.peer.PeerRefusal;
+import coffer.node.peer.Responder;
+import coffer.node.peer.route.BodyCodec;
+import coffer.node.peer.route.PeerRoute;
 import coffer.stage.StageFailure;
 import coffer.store.Failure;
 import coffer.store.StoreException;
@@ -12,10 +14,7 @@ import coffer.store.event.queue.Messages;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -26,8 +25,7 @@ import java.util.function.Supplier;
  * answers those of others while it leads. Calls are repeated through an election; the messages of a
  * lost answer come back when their time is over.
  */
-final class ForwardedMessages implements Messages, PeerHandler {
-  static final String PATH = "/queues/";
+final class ForwardedMessages implements Messages {
 
   private static final Duration DEADLINE = Duration.ofSeconds(10);
   private static final Duration ATTEMPT = Duration.ofSeconds(3);
@@ -36,7 +34,6 @@ final class ForwardedMessages implements Messages, PeerHandler {
   private static final Duration PURGE_ATTEMPT = Duration.ofSeconds(60);
 
   private static final Duration PAUSE = Duration.ofMillis(100);
-  private static final Executor THREADS = task -> Thread.ofVirtual().name("coffer-sqs").start(task);
 
   // Questions and answers, which nodes exchange as JSON. The names of their fields never change.
   record Receive(String queue, int limit, int hiddenSeconds) {}
@@ -49,44 +46,48 @@ final class ForwardedMessages implements Messages, PeerHandler {
 
   record Outcomes(List<Extended> outcomes) {}
 
-  /** One method of {@link Messages}, under its path. */
-  private record Method<Q, A>(
-      String path, RowCodec<Q> question, RowCodec<A> answer, BiFunction<Messages, Q, A> body) {
-    Method(String path, Class<Q> question, Class<A> answer, BiFunction<Messages, Q, A> body) {
-      this(path, new RowCodec<>(question), new RowCodec<>(answer), body);
+  /** One method of {@link Messages}, with its route. */
+  private record Method<Q, A>(PeerRoute<Q, A> route, BiFunction<Messages, Q, A> body) {
+    Method(PeerPath path, Class<Q> question, Class<A> answer, BiFunction<Messages, Q, A> body) {
+      this(new PeerRoute<>(path, BodyCodec.row(question), BodyCodec.row(answer), ATTEMPT), body);
     }
 
-    byte[] serve(Messages own, byte[] asked) {
-      return answer.encode(body.apply(own, question.decode(asked)));
+    Method<Q, A> within(Duration timeout) {
+      return new Method<>(route.within(timeout), body);
     }
   }
 
   private static final Method<Receive, Received> RECEIVE =
       new Method<>(
-          "receive",
+          PeerPath.RECEIVE_MESSAGES,
           Receive.class,
           Received.class,
           (own, asked) -> own.receive(asked.queue(), asked.limit(), asked.hiddenSeconds()));
   private static final Method<Extend, Outcomes> EXTEND =
       new Method<>(
-          "extend",
+          PeerPath.EXTEND_MESSAGES,
           Extend.class,
           Outcomes.class,
           (own, asked) -> new Outcomes(own.extend(asked.queue(), asked.extensions())));
   private static final Method<Delete, Boolean> DELETE =
       new Method<>(
-          "delete",
+          PeerPath.DELETE_MESSAGES,
           Delete.class,
           Boolean.class,
           (own, asked) -> done(() -> own.delete(asked.queue(), asked.sequences())));
   private static final Method<About, Boolean> PURGE =
       new Method<>(
-          "purge",
-          About.class,
-          Boolean.class,
-          (own, asked) -> done(() -> own.purge(asked.queue())));
+              PeerPath.PURGE_QUEUE,
+              About.class,
+              Boolean.class,
+              (own, asked) -> done(() -> own.purge(asked.queue())))
+          .within(PURGE_ATTEMPT);
   private static final Method<About, Counts> COUNT =
-      new Method<>("count", About.class, Counts.class, (own, asked) -> own.count(asked.queue()));
+      new Method<>(
+          PeerPath.COUNT_MESSAGES,
+          About.class,
+          Counts.class,
+          (own, asked) -> own.count(asked.queue()));
   private static final List<Method<?, ?>> METHODS = List.of(RECEIVE, EXTEND, DELETE, PURGE, COUNT);
 
   private final Messages own;
@@ -112,76 +113,63 @@ final class ForwardedMessages implements Messages, PeerHandler {
 
   @Override
   public Received receive(String queue, int limit, int hiddenSeconds) {
-    return atLeader(RECEIVE, new Receive(queue, limit, hiddenSeconds), ATTEMPT);
+    return atLeader(RECEIVE, new Receive(queue, limit, hiddenSeconds));
   }
 
   @Override
   public List<Extended> extend(String queue, List<Extension> extensions) {
-    return atLeader(EXTEND, new Extend(queue, extensions), ATTEMPT).outcomes();
+    return atLeader(EXTEND, new Extend(queue, extensions)).outcomes();
   }
 
   @Override
   public void delete(String queue, List<Long> sequences) {
-    atLeader(DELETE, new Delete(queue, sequences), ATTEMPT);
+    atLeader(DELETE, new Delete(queue, sequences));
   }
 
   @Override
   public void purge(String queue) {
-    atLeader(PURGE, new About(queue), PURGE_ATTEMPT);
+    atLeader(PURGE, new About(queue));
   }
 
   @Override
   public Counts count(String queue) {
-    return atLeader(COUNT, new About(queue), ATTEMPT);
+    return atLeader(COUNT, new About(queue));
   }
 
-  private <Q, A> A atLeader(Method<Q, A> method, Q question, Duration attempt) {
+  private <Q, A> A atLeader(Method<Q, A> method, Q question) {
     long deadline = System.nanoTime() + DEADLINE.toNanos();
     do {
       if (leads.getAsBoolean()) {
         return method.body().apply(own, question);
       }
-      var body = method.question().encode(question);
-      var answer = leader.get().flatMap(to -> ask(to, method.path(), body, attempt));
+      var answer =
+          leader.get().flatMap(to -> method.route().askOrEmpty(calls, to, question).join());
       if (answer.isPresent()) {
-        return method.answer().decode(answer.get());
+        return answer.get();
       }
       LockSupport.parkNanos(PAUSE.toNanos());
     } while (System.nanoTime() - deadline < 0);
     throw new StoreException(Failure.UNAVAILABLE);
   }
 
-  /** Empty if the node has not answered, or has refused. */
-  private Optional<byte[]> ask(Member to, String path, byte[] body, Duration timeout) {
-    try {
-      return Optional.of(calls.call(to, PATH + path, body, timeout).toCompletableFuture().join());
-    } catch (CompletionException failed) {
-      if (StageFailure.cause(failed) instanceof PeerException) {
-        return Optional.empty();
-      }
-      throw failed;
-    }
+  List<Responder> responders() {
+    return METHODS.stream().map(this::responder).toList();
   }
 
-  @Override
-  public CompletionStage<Answer> handle(Call call) {
-    var method = METHODS.stream().filter(each -> each.path().equals(call.path())).findFirst();
-    if (method.isEmpty()) {
-      return CompletableFuture.completedFuture(new Answer.Refused(404, "no such call"));
-    }
-    if (!leads.getAsBoolean()) {
-      return CompletableFuture.completedFuture(new Answer.Refused(421, "this node does not lead"));
-    }
-    return CompletableFuture.supplyAsync(() -> serve(method.get(), call), THREADS);
+  private <Q, A> Responder responder(Method<Q, A> method) {
+    return method.route().answerBlocking((_, question) -> serve(method, question));
   }
 
   /** An index that is busy, or shuts down, is no fault of the call; the other node repeats it. */
-  private Answer serve(Method<?, ?> method, Call call) {
+  private <Q, A> A serve(Method<Q, A> method, Q question) {
+    if (!leads.getAsBoolean()) {
+      throw PeerRefusal.NOT_LEADER.because("this node does not lead");
+    }
     try {
-      return new Answer.Whole(method.serve(own, call.body()));
+      return method.body().apply(own, question);
     } catch (CompletionException failed) {
       if (StageFailure.cause(failed) instanceof StoreException) {
-        return new Answer.Refused(429, "the index does not answer");
+        throw PeerRefusal.BUSY.because("the index does not answer");
       }
       throw failed;
     }

@@ -4,9 +4,10 @@ import coffer.node.admin.PauseRoutes;
 import coffer.node.folder.FolderLocation;
 import coffer.node.index.IndexNode;
 import coffer.node.index.StorePause;
-import coffer.node.peer.Member;
-import coffer.node.peer.PeerCalls;
-import coffer.node.peer.PeerHandler;
+import coffer.node.peer.PeerPath;
+import coffer.node.peer.route.BodyCodec;
+import coffer.node.peer.route.Nothing;
+import coffer.node.peer.route.PeerRoute;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
 import java.io.IOException;
@@ -14,8 +15,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,11 +23,13 @@ import org.slf4j.LoggerFactory;
  * it knows whether the whole store is a copy. It is not if another node runs from its own folder:
  * then only this node has moved.
  */
-public final class NodePause implements PeerHandler, PauseRoutes.Pause {
+public final class NodePause implements PauseRoutes.Pause {
   private static final Logger LOG = LoggerFactory.getLogger(NodePause.class);
 
-  /** Answered with 1 by a node whose folder is a copy that it has yet to judge, and else with 0. */
-  private static final String PATH = "/copied/";
+  /** Whether the node's folder is a copy that it has yet to judge. */
+  private static final PeerRoute<Nothing, Boolean> IS_COPY =
+      new PeerRoute<>(
+          PeerPath.FOLDER_IS_COPY, BodyCodec.EMPTY, BodyCodec.FLAG, Duration.ofSeconds(5));
 
   private static final Duration RETRY = Duration.ofSeconds(1);
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -78,7 +79,7 @@ public final class NodePause implements PeerHandler, PauseRoutes.Pause {
       LOG.warn("cannot tell whether {} is a copy, so it counts as one", location.folder());
       copied = true;
     }
-    peers.ifPresent(others -> others.server().register(PATH, this));
+    peers.ifPresent(others -> others.server().serve(IS_COPY.answerNow((_, _) -> copied)));
     var worker = workers.add("location of the data folder", this::judge).retrying(RETRY);
     if (peers.isEmpty()) {
       worker.runNow(TIMEOUT);
@@ -119,27 +120,10 @@ public final class NodePause implements PeerHandler, PauseRoutes.Pause {
     if (peers.isEmpty()) {
       return List.of();
     }
-    var members = index.members().orElseThrow();
-    var answers =
-        members.all().stream()
-            .filter(member -> !member.nodeId().equals(members.self().nodeId()))
-            .map(member -> ask(peers.get().calls(), member))
-            .toList();
-    return answers.stream().map(CompletableFuture::join).toList();
-  }
-
-  private static CompletableFuture<Optional<Boolean>> ask(PeerCalls calls, Member member) {
-    return calls
-        .call(member, PATH, new byte[0], TIMEOUT)
-        .thenApply(answer -> Optional.of(answer[0] == 1))
-        .exceptionally(silent -> Optional.empty())
-        .toCompletableFuture();
-  }
-
-  @Override
-  public CompletionStage<Answer> handle(Call call) {
-    return CompletableFuture.completedFuture(
-        new Answer.Whole(new byte[] {(byte) (copied ? 1 : 0)}));
+    return IS_COPY
+        .askAll(peers.get().calls(), index.members().orElseThrow().others(), Nothing.NOTHING)
+        .join()
+        .map((_, isCopy) -> Optional.of(isCopy), (_, _) -> Optional.empty());
   }
 
   @Override

@@ -52,7 +52,7 @@ public final class NodeQueues {
 
   private Messages forwarded(IndexNode index, Outboxes outboxes, Peers peers) {
     var forwarded = new ForwardedMessages(own, outboxes::leads, () -> leader(index), peers.calls());
-    peers.server().register(ForwardedMessages.PATH, forwarded);
+    peers.server().serve(forwarded.responders());
     return forwarded;
   }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import coffer.node.peer.PeerException;
+import coffer.node.peer.PeerRefusal;
 import java.io.EOFException;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -13,7 +14,7 @@ final class BackupCallsTest {
   /** By the kind of a refusal a node that is starting is told from one that is down. */
   @Test
   void refusalOfAnotherNodeKeepsItsType() {
-    var refusal = new PeerException(PeerException.Kind.REFUSED, 503, "no handler");
+    var refusal = PeerException.of(PeerRefusal.STARTING, "");
     var dependent = CompletableFuture.failedFuture(refusal).thenApply(found -> found);
     assertEquals(
         refusal, assertThrows(PeerException.class, () -> BackupCalls.done(dependent, "failed")));

@@ -56,7 +56,7 @@ final class GroupHoldersTest implements Members, FakePeerCalls {
   public CompletionStage<byte[]> call(Member to, String path, byte[] body, Duration timeout) {
     asked.add(to.nodeId());
     return down.contains(to.nodeId())
-        ? CompletableFuture.failedStage(new PeerException(PeerException.Kind.UNREACHED, 0, "down"))
+        ? CompletableFuture.failedStage(new PeerException.Unreached("down"))
         : CompletableFuture.completedStage(body);
   }
 

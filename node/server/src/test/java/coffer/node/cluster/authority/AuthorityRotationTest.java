@@ -12,11 +12,11 @@ import coffer.node.peer.FakePeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
-import coffer.node.peer.PeerHandler;
 import coffer.node.peer.PeerNode;
+import coffer.node.peer.PeerPath;
+import coffer.node.peer.Responders;
 import coffer.node.peer.tls.AuthorityState;
 import coffer.node.peer.tls.ClusterAuthority;
-import coffer.node.peer.tls.NodeName;
 import coffer.node.peer.tls.TlsException;
 import coffer.stage.Reason;
 import java.io.IOException;
@@ -95,13 +95,7 @@ final class AuthorityRotationTest {
     if (node == null) {
       return CompletableFuture.failedStage(new IOException("connection refused"));
     }
-    return node.handle(
-            new PeerHandler.Call(new NodeName(PeerNode.CLUSTER, PeerNode.ZONE, "a"), "", body))
-        .thenCompose(
-            answer ->
-                answer instanceof PeerHandler.Answer.Whole(var whole)
-                    ? CompletableFuture.completedStage(whole)
-                    : CompletableFuture.failedStage(new IOException(answer.toString())));
+    return Responders.call(List.of(node.responder()), PeerPath.AUTHORITY.text(), body);
   }
 
   private AuthorityRotation on(String id) {

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.peer.FakePeerCalls;
 import coffer.node.peer.PeerException;
-import coffer.node.peer.PeerServer;
+import coffer.node.peer.PeerRefusal;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.Layout;
@@ -51,14 +51,12 @@ final class ClusterCopiesTest {
 
   private static void assertRefused(CompletionStage<?> answer) {
     var failure = assertThrows(CompletionException.class, answer.toCompletableFuture()::join);
-    assertTrue(PeerServer.saysNoHandler(failure), failure::toString);
+    assertTrue(PeerRefusal.STARTING.caused(failure), failure::toString);
   }
 
   private ClusterCopies refusedCopies(Map<Scope, Layout> layouts) {
     FakePeerCalls starting =
-        (_, _, _, _) ->
-            CompletableFuture.failedStage(
-                new PeerException(PeerException.Kind.REFUSED, 503, "no handler for this path"));
+        (_, _, _, _) -> CompletableFuture.failedStage(PeerException.of(PeerRefusal.STARTING, ""));
     var view = ClusterView.of(self, () -> new ClusterMap(self.all(), Set.of(), layouts));
     var own =
         new OwnCopies(

@@ -82,7 +82,7 @@ public final class Counting implements AutoCloseable {
     @Override
     public CompletionStage<Held> pieces(Member node, List<String> blobIds) {
       if (timeouts.getAndDecrement() > 0) {
-        return CompletableFuture.failedStage(new PeerException(PeerException.Kind.UNKNOWN, 0, ""));
+        return CompletableFuture.failedStage(new PeerException.Unanswered(""));
       }
       asked.addAll(blobIds);
       return real.pieces(node, blobIds);
@@ -133,14 +133,14 @@ public final class Counting implements AutoCloseable {
     var own = new OwnCopies(node.disk, cluster.repair.copies(node), share);
     var handler = new ClusterCopies(own, node, cluster.network);
     copies.put(node, handler);
-    node.handlers.put(ClusterCopies.PATH, handler);
+    node.serve(handler.responders());
   }
 
   /** Lets all other nodes answer by the rows of the first, as if they had none. */
   void keepRowsOnFirstNode() {
     var first = cluster.node(0);
     var served = new GroupBlobList(group(first), () -> CompletableFuture.completedStage(null));
-    first.handlers.put(ListHandler.PATH, new ListHandler(_ -> Optional.of(served)));
+    first.serve(new ListHandler(_ -> Optional.of(served)).responders());
     var group = new GroupDirectory.Group(REGION.id(), REGION, Set.of(first.id()));
     for (var node : cluster.nodes.subList(1, cluster.nodes.size())) {
       var list =

@@ -8,6 +8,7 @@ import coffer.node.cluster.census.Holding.State;
 import coffer.node.cluster.census.NodeCopies.Held;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
+import coffer.node.peer.PeerRefusal;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Placement;
@@ -64,7 +65,7 @@ final class HoldersTest {
       asked.add(node);
       onAsked.accept(node);
       return down.contains(node)
-          ? CompletableFuture.failedStage(new PeerException(PeerException.Kind.UNKNOWN, 0, "down"))
+          ? CompletableFuture.failedStage(new PeerException.Unanswered("down"))
           : CompletableFuture.completedStage(Held.decode(held(node).encode()));
     }
 
@@ -98,13 +99,17 @@ final class HoldersTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"REFUSED, true", "UNKNOWN, false"})
-  void nodeThatRefusesOnePieceIsAskedAboutTheNext(PeerException.Kind kind, boolean askedAgain)
+  @CsvSource({"true, true", "false, false"})
+  void nodeThatRefusesOnePieceIsAskedAboutTheNext(boolean refuses, boolean askedAgain)
       throws InterruptedException {
+    var failure =
+        refuses
+            ? PeerException.of(PeerRefusal.UNAVAILABLE, "out of service")
+            : new PeerException.Unanswered("too late");
     onVerify =
         piece ->
             piece.equals(BLOB)
-                ? CompletableFuture.failedStage(new PeerException(kind, 503, "out of service"))
+                ? CompletableFuture.failedStage(failure)
                 : CompletableFuture.completedStage(true);
     var holders = new Holders(new Nodes(), REGION, ClusterMap.hashed(members), List.of());
     assertEquals(Optional.empty(), holders.verify(new Slot(PieceId.parse(BLOB), "a"), 0));

@@ -13,12 +13,11 @@ import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler.Answer;
-import coffer.node.peer.PeerHandler.Call;
+import coffer.node.peer.Responders;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.Scope;
-import coffer.node.peer.tls.NodeName;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -131,17 +130,16 @@ final class StoreCheckTest implements FakePeerCalls {
   }
 
   @Override
-  public InputStream open(Member to, String path, Duration timeout) {
+  public InputStream open(Member to, String path, byte[] body, Duration timeout) {
     asked.add(to.nodeId());
     var rows = new GroupRows("objects", new Scope.Region(), objects, () -> Doubts.NONE);
-    var call =
-        new Call(
-            new NodeName("cluster", "z", "a"),
-            path.substring(StoreCheck.PATH.length()),
-            new byte[0]);
-    var answer = checkOn(to.nodeId(), List.of(rows)).handle(call).toCompletableFuture().join();
+    var responder = checkOn(to.nodeId(), List.of(rows)).responder();
+    var answer =
+        Responders.handle(List.of(responder), Responders.SOME_NODE, path, body)
+            .toCompletableFuture()
+            .join();
     if (!(answer instanceof Answer.Streamed(var writer))) {
-      throw new PeerException(PeerException.Kind.REFUSED, ((Answer.Refused) answer).status(), "");
+      throw PeerException.of(((Answer.Refused) answer).refusal(), "");
     }
     var out = new ByteArrayOutputStream();
     try {

@@ -65,7 +65,7 @@ final class DiscoveryTest {
     var former = book.byId(self.nodeId()).filter(place -> !place.sharesAddress(self));
     book.found(self);
     var greetings = new Greetings(self, book, node.calls(), node.tls());
-    node.server().register(Greetings.PATH, greetings);
+    node.server().serve(greetings.responder());
     var contact =
         at(join).stream()
             .findFirst()

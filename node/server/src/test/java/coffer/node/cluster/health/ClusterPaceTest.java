@@ -7,8 +7,8 @@ import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
-import coffer.node.peer.PeerHandler;
-import coffer.node.peer.tls.NodeName;
+import coffer.node.peer.PeerRefusal;
+import coffer.node.peer.Responders;
 import coffer.node.runtime.pace.PaceLimits;
 import coffer.node.runtime.pace.Pacing;
 import coffer.node.runtime.pace.Rates;
@@ -42,20 +42,18 @@ final class ClusterPaceTest {
   private final class Calls implements PeerCalls {
     @Override
     public CompletionStage<byte[]> call(Member to, String path, byte[] body, Duration timeout) {
-      var call =
-          new PeerHandler.Call(
-              new NodeName("c", "z", "a"), path.substring(ClusterPace.PATH.length()), body);
+
       return switch (to.nodeId()) {
-        case "b" -> b.handle(call).thenApply(answer -> ((PeerHandler.Answer.Whole) answer).body());
+        case "b" -> Responders.call(b.responders(), path, body);
         case "starting" ->
-            CompletableFuture.failedStage(new PeerException(PeerException.Kind.REFUSED, 503, ""));
-        default ->
-            CompletableFuture.failedStage(new PeerException(PeerException.Kind.UNREACHED, 0, ""));
+            CompletableFuture.failedStage(PeerException.of(PeerRefusal.UNAVAILABLE, ""));
+        default -> CompletableFuture.failedStage(new PeerException.Unreached(""));
       };
     }
 
     @Override
-    public InputStream open(Member to, String path, Duration timeout) throws IOException {
+    public InputStream open(Member to, String path, byte[] body, Duration timeout)
+        throws IOException {
       throw new IOException("no streams");
     }
 

@@ -20,7 +20,10 @@ import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler;
 import coffer.node.peer.PeerNode;
+import coffer.node.peer.PeerPath;
+import coffer.node.peer.PeerRefusal;
 import coffer.node.peer.ReleasedMessages;
+import coffer.node.peer.Responders;
 import coffer.node.peer.UnauthenticatedCall;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.peer.tls.NodeName;
@@ -66,8 +69,7 @@ final class JoinTest {
     authority = PeerNode.authority(folder.resolve("tls"));
     node = new PeerNode(authority, "n1");
     node.server()
-        .registerUnauthenticated(
-            JoinServer.PATH, new JoinServer(CLUSTER, rootKey, authority, this::reply, CLOCK));
+        .serve(new JoinServer(CLUSTER, rootKey, authority, this::reply, CLOCK).responder());
   }
 
   @AfterEach
@@ -127,15 +129,15 @@ final class JoinTest {
         ClusterAuthority.adopt(
             folder.resolve("joined"), rootKey, reply.authority(), reply.authorityKey(), CLOCK);
     try (var joined = new PeerNode(adopted, "n2")) {
-      joined
-          .server()
-          .register(
-              "/hello",
-              call ->
-                  CompletableFuture.completedFuture(
-                      new PeerHandler.Answer.Whole(
-                          call.caller().node().getBytes(StandardCharsets.US_ASCII))));
-      var answer = node.calls().call(joined.member(), "/hello", new byte[0], Duration.ofSeconds(5));
+      joined.serve(
+          PeerPath.BACKUP,
+          call ->
+              CompletableFuture.completedFuture(
+                  new PeerHandler.Answer.Whole(
+                      call.caller().node().getBytes(StandardCharsets.US_ASCII))));
+      var answer =
+          node.calls()
+              .call(joined.member(), PeerPath.BACKUP.text(), new byte[0], Duration.ofSeconds(5));
       assertEquals(
           "n1", new String(answer.toCompletableFuture().join(), StandardCharsets.US_ASCII));
     }
@@ -212,21 +214,35 @@ final class JoinTest {
   @Test
   void unauthenticatedCallersCanOnlyJoin() throws Exception {
     node.server()
-        .register(
-            "/",
-            call -> CompletableFuture.completedFuture(new PeerHandler.Answer.Whole(new byte[1])));
+        .serve(
+            Responders.everywhere(
+                call ->
+                    CompletableFuture.completedFuture(new PeerHandler.Answer.Whole(new byte[1]))));
     var context = SSLContext.getInstance("TLS");
     var trust = new JoinTokenTrustManager(CLUSTER, JoinToken.parse(token(Duration.ofHours(1))));
     context.init(null, new TrustManager[] {trust}, null);
     for (var path : new String[] {"/", "/zone", "/join/x", "/join?x"}) {
       var refused =
           assertThrows(PeerException.class, () -> post(context, path, new byte[10]), path);
-      assertEquals(403, refused.status(), path);
+      assertTrue(PeerRefusal.FORBIDDEN.caused(refused), path);
     }
     var tooLong = assertThrows(PeerException.class, () -> post(context, "/join", new byte[5_000]));
-    assertEquals(413, tooLong.status());
+    assertTrue(PeerRefusal.TOO_LARGE.caused(tooLong));
     var malformed = assertThrows(PeerException.class, () -> post(context, "/join", new byte[50]));
-    assertEquals(JoinServer.MALFORMED, malformed.status());
+    assertTrue(PeerRefusal.MALFORMED.caused(malformed));
+  }
+
+  @Test
+  void nodeThatIsStartingSaysSo() {
+    try (var starting = new PeerNode(authority, "n3")) {
+      var token = token(Duration.ofHours(1));
+      int port = starting.server().port();
+      var refused =
+          assertThrows(
+              StartException.class, () -> JoinClient.join("127.0.0.1", port, CLUSTER, token));
+      assertTrue(
+          refused.getMessage().endsWith("is still starting: try again"), refused.getMessage());
+    }
   }
 
   private byte[] post(SSLContext context, String path, byte[] body) throws IOException {

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.config.DataFolder;
 import coffer.node.peer.PeerHandler.Answer;
-import java.net.InetAddress;
+import coffer.node.peer.Responders;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,9 +16,8 @@ final class KeyWitnessTest {
   @TempDir Path data;
 
   private static boolean confirms(KeyWitness witness, String body) {
-    var answer =
-        witness.handle(InetAddress.getLoopbackAddress(), body.getBytes(StandardCharsets.UTF_8));
-    return answer.toCompletableFuture().join() instanceof Answer.Whole;
+    var answer = Responders.answer(witness.responder(), body.getBytes(StandardCharsets.UTF_8));
+    return answer instanceof Answer.Whole;
   }
 
   @Test

@@ -11,7 +11,8 @@ import coffer.node.index.log.LogTail;
 import coffer.node.peer.FakePeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
-import coffer.node.peer.PeerException.Kind;
+import coffer.node.peer.PeerPath;
+import coffer.node.peer.PeerRefusal;
 import coffer.node.peer.placement.ChosenGroup;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -149,18 +150,19 @@ final class QuorumRecoveryTest {
   private final class Nodes implements FakePeerCalls {
     @Override
     public CompletionStage<byte[]> call(Member to, String path, byte[] body, Duration timeout) {
-      if (path.endsWith(RecoveryHandler.LOSS)) {
+      if (path.equals(PeerPath.RECOVERY_LOSS.text())) {
         return CompletableFuture.completedFuture("[]".getBytes(StandardCharsets.UTF_8));
       }
-      if (!path.endsWith(RecoveryHandler.HOLDINGS)) {
+      if (!path.equals(PeerPath.RECOVERY_HOLDINGS.text())) {
         steps.add(path);
       }
       var left = phases.getOrDefault(to.nodeId(), List.of(Phase.SILENT));
       return switch (left.size() > 1 ? left.removeFirst() : left.getFirst()) {
         case ANSWERS -> CompletableFuture.completedFuture(holdings(to));
         case UNREADABLE -> CompletableFuture.completedFuture("{}".getBytes(StandardCharsets.UTF_8));
-        case SILENT -> CompletableFuture.failedFuture(new PeerException(Kind.UNREACHED, 0, ""));
-        case REFUSES -> CompletableFuture.failedFuture(new PeerException(Kind.REFUSED, 503, ""));
+        case SILENT -> CompletableFuture.failedFuture(new PeerException.Unreached(""));
+        case REFUSES ->
+            CompletableFuture.failedFuture(PeerException.of(PeerRefusal.UNAVAILABLE, ""));
       };
     }
 

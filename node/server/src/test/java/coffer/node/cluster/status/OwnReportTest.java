@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.peer.PeerHandler.Answer;
+import coffer.node.peer.PeerRefusal;
+import coffer.node.peer.Responders;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -32,8 +34,7 @@ final class OwnReportTest {
   }
 
   private byte[] ask(String query, boolean current) {
-    var answer = report.answerRoutinely(query, _ -> current).toCompletableFuture().join();
-    return ((Answer.Whole) answer).body();
+    return report.answerRoutinely(query, _ -> current).toCompletableFuture().join();
   }
 
   @Test
@@ -88,7 +89,7 @@ final class OwnReportTest {
     cluster.node("a").missing = 1;
     var restarted = new OwnReport(this::build, Runnable::run, () -> nanos);
     var answer = restarted.answerRoutinely(known.query(), _ -> true).toCompletableFuture().join();
-    assertEquals(1, known.next(((Answer.Whole) answer).body()).report().missingRuns());
+    assertEquals(1, known.next(answer).report().missingRuns());
   }
 
   @Test
@@ -122,7 +123,9 @@ final class OwnReportTest {
     var own = new OwnReport(() -> null, thread, System::nanoTime);
     thread.close();
 
+    var responder = StatusRoutes.PLAIN.answerLater((_, _) -> own.answerAfresh());
     assertEquals(
-        new Answer.Refused(503, "it is stopping"), own.handle(null).toCompletableFuture().join());
+        new Answer.Refused(PeerRefusal.UNAVAILABLE, "it is stopping"),
+        Responders.answer(responder, new byte[0]));
   }
 }

@@ -8,6 +8,7 @@ import coffer.node.peer.Contact;
 import coffer.node.peer.FakePeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
+import coffer.node.peer.PeerPath;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,7 +41,7 @@ final class ReachabilityTest {
     public CompletionStage<byte[]> call(Member to, String path, byte[] body, Duration timeout) {
       if (reports || to.nodeId().equals("b")) {
         var edition = new Edition(1, report(to.nodeId()));
-        var query = editions ? path.substring(ClusterStatusSource.PATH.length()) : "";
+        var query = editions ? path.substring(PeerPath.STATUS_EDITION.text().length()) : "";
         return CompletableFuture.completedFuture(edition.answer(edition.formFor(query)));
       }
       unanswered.add(new CompletableFuture<>());
@@ -88,7 +89,7 @@ final class ReachabilityTest {
     run(2);
     reports = false;
     assertFalse(reachability.askAll().isDone());
-    unanswered.getFirst().completeExceptionally(failure(PeerException.Kind.UNKNOWN));
+    unanswered.getFirst().completeExceptionally(new PeerException.Unanswered("no answer"));
     assertEquals("up", judgement());
     assertEquals(Set.of("c"), reachability.heard().recency().late());
     reports = true;
@@ -138,7 +139,8 @@ final class ReachabilityTest {
     assertEquals(Set.of(), reachability.heard().recency().newlyDown());
     contact = Contact.ANSWERING;
     reports = true;
-    unanswered.forEach(call -> call.completeExceptionally(failure(PeerException.Kind.UNKNOWN)));
+    unanswered.forEach(
+        call -> call.completeExceptionally(new PeerException.Unanswered("no answer")));
     run(1);
     assertEquals("up", judgement());
   }
@@ -176,7 +178,7 @@ final class ReachabilityTest {
     reports = false;
     var asked = reachability.askAll();
     contact = Contact.REFUSING;
-    unanswered.getFirst().completeExceptionally(failure(PeerException.Kind.UNREACHED));
+    unanswered.getFirst().completeExceptionally(new PeerException.Unreached("no answer"));
     assertTrue(asked.isDone());
     assertEquals("down", judgement());
   }
@@ -201,9 +203,5 @@ final class ReachabilityTest {
     assertEquals(Set.of("c"), reachability.heard().unjudged());
     unanswered.getFirst().complete(json("c"));
     assertEquals(Set.of(), reachability.heard().unjudged());
-  }
-
-  private static PeerException failure(PeerException.Kind kind) {
-    return new PeerException(kind, 0, "no answer");
   }
 }

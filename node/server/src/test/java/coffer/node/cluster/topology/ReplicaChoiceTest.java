@@ -7,7 +7,7 @@ import coffer.node.index.log.LogPeer;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
-import coffer.node.peer.PeerServer;
+import coffer.node.peer.PeerRefusal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -102,14 +102,14 @@ final class ReplicaChoiceTest implements PeerCalls {
       return NONE.call(to, path, body, timeout);
     }
     return refusing.contains(to.nodeId())
-        ? CompletableFuture.failedFuture(
-            new PeerException(PeerException.Kind.REFUSED, 403, PeerServer.FENCED))
+        ? CompletableFuture.failedFuture(PeerException.of(PeerRefusal.FENCED, ""))
         : CompletableFuture.completedFuture(body);
   }
 
   @Override
-  public InputStream open(Member to, String path, Duration timeout) throws IOException {
-    return NONE.open(to, path, timeout);
+  public InputStream open(Member to, String path, byte[] body, Duration timeout)
+      throws IOException {
+    return NONE.open(to, path, body, timeout);
   }
 
   @Override

@@ -2,22 +2,17 @@ package coffer.node.start.event;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import coffer.node.peer.FakePeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
-import coffer.node.peer.PeerException;
-import coffer.node.peer.PeerHandler;
-import coffer.node.peer.tls.NodeName;
+import coffer.node.peer.Responders;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.event.queue.Messages;
-import java.io.IOException;
-import java.io.InputStream;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -63,31 +58,9 @@ final class ForwardedMessagesTest {
     }
   }
 
-  /** Hands each call to one handler. */
-  private record Wire(PeerHandler to) implements PeerCalls {
-    @Override
-    public CompletionStage<byte[]> call(Member member, String path, byte[] body, Duration timeout) {
-      var caller = new NodeName("c".repeat(32), "zone1-az1", "b".repeat(32));
-      var below = path.substring(ForwardedMessages.PATH.length());
-      return to.handle(new PeerHandler.Call(caller, below, body))
-          .thenApply(
-              answer -> {
-                if (answer instanceof PeerHandler.Answer.Whole whole) {
-                  return whole.body();
-                }
-                throw new PeerException(PeerException.Kind.REFUSED, 421, "refused");
-              });
-    }
-
-    @Override
-    public InputStream open(Member member, String path, Duration timeout) throws IOException {
-      throw new IOException("no streams");
-    }
-
-    @Override
-    public boolean reachable(Member member) {
-      return true;
-    }
+  /** Hands each call to one node. */
+  private static FakePeerCalls wireTo(ForwardedMessages node) {
+    return (_, path, body, _) -> Responders.call(node.responders(), path, body);
   }
 
   @Test
@@ -99,7 +72,7 @@ final class ForwardedMessagesTest {
         new ForwardedMessages(
             atLeader, () -> asked.incrementAndGet() > 1, Optional::empty, PeerCalls.NONE);
     var follower =
-        new ForwardedMessages(atFollower, () -> false, () -> Optional.of(LEADER), new Wire(leader));
+        new ForwardedMessages(atFollower, () -> false, () -> Optional.of(LEADER), wireTo(leader));
 
     assertEquals(RECEIVED, follower.receive("q", 10, 30));
     assertEquals(
@@ -121,7 +94,7 @@ final class ForwardedMessagesTest {
     var atLeader = new Noted(new ArrayList<>());
     var leader = new ForwardedMessages(atLeader, () -> true, Optional::empty, PeerCalls.NONE);
     var follower =
-        new ForwardedMessages(atLeader, () -> false, () -> Optional.of(LEADER), new Wire(leader));
+        new ForwardedMessages(atLeader, () -> false, () -> Optional.of(LEADER), wireTo(leader));
 
     assertEquals(new Messages.Counts(4, 5), follower.count("busy"));
     assertEquals(List.of("count busy", "count busy"), atLeader.calls());

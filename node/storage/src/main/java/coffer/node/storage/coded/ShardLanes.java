@@ -147,7 +147,7 @@ final class ShardLanes {
       }
     }
     if (lane.failure().orElse(null) instanceof PeerException peer
-        && peer.kind() != PeerException.Kind.REFUSED) {
+        && !(peer instanceof PeerException.Refused)) {
       pause(lane);
     }
     settle();

@@ -2,21 +2,21 @@ package coffer.node.storage.repair;
 
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
-import coffer.node.peer.PeerHandler;
+import coffer.node.peer.PeerPath;
+import coffer.node.peer.Responder;
 import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.GroupDirectory.Group;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.placement.Slot;
-import coffer.stage.Reason;
+import coffer.node.peer.route.BodyCodec;
+import coffer.node.peer.route.Nothing;
+import coffer.node.peer.route.PeerRoute;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
@@ -28,17 +28,32 @@ import java.util.function.Predicate;
  * and compares its whole share. That is so after a failed call, a full queue or an election.
  */
 final class BlobNotices {
-  static final String PATH = "/notices/";
-
-  /** Has a line for each blob: the id of its scope, a blank, and its own id. */
-  private static final String NEW = "new";
-
-  private static final String GAP = "gap";
 
   /** The most blobs that wait for one node, and so the most in a call. */
   static final int BLOBS_MAX = 16_384;
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  private static final PeerRoute<List<Notice>, Nothing> NEW =
+      new PeerRoute<>(
+          PeerPath.NEW_BLOBS,
+          BodyCodec.lines(BLOBS_MAX, Notice::line, Notice::parse),
+          BodyCodec.EMPTY,
+          TIMEOUT);
+
+  private static final PeerRoute<Nothing, Nothing> GAP =
+      new PeerRoute<>(PeerPath.MISSED_BLOBS, BodyCodec.EMPTY, BodyCodec.EMPTY, TIMEOUT);
+
+  private record Notice(Scope scope, String blobId) {
+    String line() {
+      return scope.id() + " " + blobId;
+    }
+
+    static Notice parse(String line) {
+      var read = RepairHandler.Question.parse(line);
+      return new Notice(read.scope(), read.piece().blobId());
+    }
+  }
 
   private final ClusterView view;
   private final PeerCalls calls;
@@ -52,14 +67,14 @@ final class BlobNotices {
 
   /** What one node has yet to be told. */
   private static final class Unsent {
-    final List<String> lines = new ArrayList<>();
+    final List<Notice> notices = new ArrayList<>();
     boolean gap;
     boolean calling;
 
     /** The comparison that follows a gap finds these blobs too. */
     void giveUp() {
       gap = true;
-      lines.clear();
+      notices.clear();
     }
   }
 
@@ -72,21 +87,21 @@ final class BlobNotices {
   void applied(String name, String blobId) {
     var group = led.get(name);
     if (group != null) {
-      var line = group.scope().id() + " " + blobId;
+      var notice = new Notice(group.scope(), blobId);
       view.map().slots(group.scope(), blobId).stream()
           .map(Slot::nodeId)
           .distinct()
           .filter(nodeId -> !group.holders().contains(nodeId))
-          .forEach(nodeId -> add(nodeId, line));
+          .forEach(nodeId -> add(nodeId, notice));
     }
   }
 
-  private synchronized void add(String nodeId, String line) {
+  private synchronized void add(String nodeId, Notice notice) {
     var its = unsent.computeIfAbsent(nodeId, _ -> new Unsent());
-    if (its.gap || its.lines.size() == BLOBS_MAX) {
+    if (its.gap || its.notices.size() == BLOBS_MAX) {
       its.giveUp();
     } else {
-      its.lines.add(line);
+      its.notices.add(notice);
     }
   }
 
@@ -117,23 +132,20 @@ final class BlobNotices {
   }
 
   private void send(Member node, Unsent its) {
-    if (its.calling || (!its.gap && its.lines.isEmpty())) {
+    if (its.calling || (!its.gap && its.notices.isEmpty())) {
       return;
     }
     if (!calls.reachable(node)) {
       its.giveUp();
       return;
     }
-    var path = PATH + (its.gap ? GAP : NEW);
-    var body =
-        String.join("\n", its.gap ? List.<String>of() : its.lines).getBytes(StandardCharsets.UTF_8);
-    its.lines.clear();
+    var notices = List.copyOf(its.notices);
+    boolean gap = its.gap;
+    its.notices.clear();
     its.gap = false;
     its.calling = true;
-    var _ =
-        calls
-            .call(node, path, body, TIMEOUT)
-            .whenComplete((_, failure) -> ended(its, failure == null));
+    var told = gap ? GAP.ask(calls, node, Nothing.NOTHING) : NEW.ask(calls, node, notices);
+    var _ = told.whenComplete((_, failure) -> ended(its, failure == null));
   }
 
   private synchronized void ended(Unsent its, boolean told) {
@@ -149,24 +161,17 @@ final class BlobNotices {
    * @param added gets each new blob
    * @param gap is told that blobs may have been left out
    */
-  record Receiver(BiConsumer<Scope, String> added, Runnable gap) implements PeerHandler {
-    @Override
-    public CompletionStage<Answer> handle(Call call) {
-      try {
-        switch (call.path()) {
-          case NEW -> new String(call.body(), StandardCharsets.UTF_8).lines().forEach(this::read);
-          case GAP -> gap.run();
-          default -> throw new IllegalArgumentException("no such notice");
-        }
-        return CompletableFuture.completedStage(new Answer.Whole(new byte[0]));
-      } catch (IllegalArgumentException malformed) {
-        return CompletableFuture.completedStage(new Answer.Refused(400, Reason.of(malformed)));
-      }
-    }
-
-    private void read(String line) {
-      var notice = RepairHandler.Question.parse(line);
-      added.accept(notice.scope(), notice.piece().blobId());
-    }
+  static List<Responder> responders(BiConsumer<Scope, String> added, Runnable gap) {
+    return List.of(
+        NEW.answerNow(
+            (_, notices) -> {
+              notices.forEach(notice -> added.accept(notice.scope(), notice.blobId()));
+              return Nothing.NOTHING;
+            }),
+        GAP.answerNow(
+            (_, nothing) -> {
+              gap.run();
+              return nothing;
+            }));
   }
 }

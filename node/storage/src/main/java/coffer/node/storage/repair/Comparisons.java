@@ -7,7 +7,6 @@ import coffer.node.peer.partition.Differences;
 import coffer.node.peer.partition.ListedBlob;
 import coffer.node.peer.partition.Share;
 import coffer.node.peer.placement.PieceId;
-import coffer.node.peer.placement.Placement;
 import coffer.stage.Backoff;
 import java.time.Duration;
 import java.time.Instant;
@@ -130,7 +129,7 @@ final class Comparisons {
       work.deletions().soon();
     }
     var found = Differences.of(list, catalogue, Share.of(node.view()));
-    var answering = others().stream().filter(node.calls()::usable).toList();
+    var answering = node.view().others().stream().filter(node.calls()::usable).toList();
     work.shortfall().comparisonBegins();
 
     boolean routine = !urgent && !schedule.resolving() && !recounting;
@@ -186,10 +185,5 @@ final class Comparisons {
     for (var pieceId : pieceIds) {
       work.repairs().addOnceThereIsRoom(Tasks.Report.of(pieceId, share, Optional.empty()));
     }
-  }
-
-  private List<Member> others() {
-    var self = node.view().self();
-    return node.view().all().stream().filter(member -> !Placement.same(member, self)).toList();
   }
 }

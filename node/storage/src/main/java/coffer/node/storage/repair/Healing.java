@@ -1,7 +1,7 @@
 package coffer.node.storage.repair;
 
 import coffer.node.peer.PeerCalls;
-import coffer.node.peer.PeerHandler;
+import coffer.node.peer.Responder;
 import coffer.node.peer.partition.BlobList;
 import coffer.node.peer.partition.Difference;
 import coffer.node.peer.partition.Share;
@@ -21,7 +21,7 @@ import coffer.worker.Workers;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -30,6 +30,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The repair of a node's pieces, which restores redundancy before a second failure needs it. The
@@ -139,7 +140,7 @@ public final class Healing implements DamageReports, AutoCloseable {
     var holders = new Holders(pieces, view);
     notices = new BlobNotices(view, parts.peers());
     handler = new RepairHandler(local, view, parts.copies());
-    var calls = new RepairCalls(parts.peers(), pieces, view, handler);
+    var calls = new RepairCalls(parts.peers(), view, handler);
     var confirmation = new Confirmation(holders, calls);
     deletions = new Deletions(parts, confirmation, handler, schedule, clock);
     var rebuilder = new Rebuilder(local, pieces, parts.throttle(), workers, calls::doubt);
@@ -187,13 +188,10 @@ public final class Healing implements DamageReports, AutoCloseable {
     leads = leading;
   }
 
-  /** The answers to the repair of other nodes, by the path to register them for. */
-  public Map<String, PeerHandler> handlers() {
-    return Map.of(
-        RepairHandler.PATH,
-        handler,
-        BlobNotices.PATH,
-        new BlobNotices.Receiver(this::applied, schedule::again));
+  /** The answers to the repair of other nodes. */
+  public List<Responder> responders() {
+    var notices = BlobNotices.responders(this::applied, schedule::again);
+    return Stream.concat(handler.responders().stream(), notices.stream()).toList();
   }
 
   /** Starts the repair, with a comparison. */

@@ -1,16 +1,19 @@
 package coffer.node.storage.repair;
 
-import coffer.node.peer.PeerHandler;
+import coffer.node.peer.PeerPath;
+import coffer.node.peer.Responder;
 import coffer.node.peer.partition.Share;
 import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Scope;
+import coffer.node.peer.route.BodyCodec;
+import coffer.node.peer.route.Nothing;
+import coffer.node.peer.route.PeerRoute;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ShardSums;
 import coffer.node.storage.disk.LocalBlobs;
-import coffer.stage.Reason;
-import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +24,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -33,14 +35,36 @@ import java.util.stream.Stream;
  * nodes with different layouts each want to delete a piece because the other holds one, at least
  * one of them gets no confirmation, and keeps its piece.
  */
-final class RepairHandler implements PeerHandler {
-  static final String PATH = "/repair/";
-  static final String CONFIRM = "confirm";
-  static final String DRIVES = "drives";
-  static final String DOUBT = "doubt";
-
+final class RepairHandler {
   /** The most pieces in one question; the footer of each shard is read. */
   static final int PIECES_MAX = 256;
+
+  static final PeerRoute<List<Question>, List<Word>> CONFIRM =
+      new PeerRoute<>(
+          PeerPath.CONFIRM_PIECES,
+          BodyCodec.lines(PIECES_MAX, Question::line, Question::parse),
+          BodyCodec.lines(PIECES_MAX, Word::line, Word::parse),
+          Duration.ofSeconds(30));
+
+  /** The timeout is long, because all conversions wait while a node counts as absent. */
+  static final PeerRoute<Nothing, DriveCounts.OfNode> DRIVES =
+      new PeerRoute<>(
+          PeerPath.COUNT_DRIVES,
+          BodyCodec.EMPTY,
+          BodyCodec.LINES.as(
+              drives -> List.of(String.valueOf(drives.writable()), String.valueOf(drives.absent())),
+              lines ->
+                  new DriveCounts.OfNode(
+                      Integer.parseInt(lines.get(0)), Integer.parseInt(lines.get(1)))),
+          Duration.ofSeconds(15));
+
+  /** Takes the ids of pieces that seemed damaged. */
+  static final PeerRoute<List<String>, Nothing> RECHECK =
+      new PeerRoute<>(
+          PeerPath.RECHECK_PIECES,
+          BodyCodec.lines(PIECES_MAX, id -> id, line -> BlobId.parse(line).hex()),
+          BodyCodec.EMPTY,
+          Duration.ofSeconds(3));
 
   private static final int READS_AT_ONCE = 16;
 
@@ -95,42 +119,15 @@ final class RepairHandler implements PeerHandler {
     this.copies = copies;
   }
 
-  @Override
-  public CompletionStage<Answer> handle(Call call) {
-    return handle(call.path(), call.body());
-  }
-
-  CompletionStage<Answer> handle(String name, byte[] body) {
-    try {
-      var lines = new String(body, StandardCharsets.UTF_8).lines().limit(PIECES_MAX + 1).toList();
-      if (lines.size() > PIECES_MAX) {
-        return refused(400, "more than " + PIECES_MAX + " pieces");
-      }
-      return switch (name) {
-        case CONFIRM ->
-            confirm(lines.stream().map(Question::parse).toList())
-                .thenApply(words -> answer(words.stream().map(Word::line)));
-        case DRIVES ->
-            CompletableFuture.completedStage(
-                answer(Stream.of(local.drives(), local.drivesAbsent()).map(String::valueOf)));
-        case DOUBT -> {
-          lines.forEach(line -> copies.recheck(BlobId.parse(line).hex()));
-          yield CompletableFuture.completedStage(answer(Stream.of()));
-        }
-        default -> refused(400, "no such call");
-      };
-    } catch (IllegalArgumentException malformed) {
-      return refused(400, Reason.of(malformed));
-    }
-  }
-
-  private static Answer answer(Stream<String> lines) {
-    return new Answer.Whole(
-        lines.collect(Collectors.joining("\n")).getBytes(StandardCharsets.UTF_8));
-  }
-
-  private static CompletionStage<Answer> refused(int status, String why) {
-    return CompletableFuture.completedStage(new Answer.Refused(status, why));
+  List<Responder> responders() {
+    return List.of(
+        CONFIRM.answerLater((_, questions) -> confirm(questions)),
+        DRIVES.answerNow((_, _) -> new DriveCounts.OfNode(local.drives(), local.drivesAbsent())),
+        RECHECK.answerNow(
+            (_, pieceIds) -> {
+              pieceIds.forEach(copies::recheck);
+              return Nothing.NOTHING;
+            }));
   }
 
   private CompletionStage<List<Word>> confirm(List<Question> questions) {

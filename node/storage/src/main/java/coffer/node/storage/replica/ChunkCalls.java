@@ -3,6 +3,8 @@ package coffer.node.storage.replica;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
+import coffer.node.peer.PeerPath;
+import coffer.node.peer.PeerRefusal;
 import coffer.node.peer.PeerStream;
 import coffer.node.peer.partition.HeldBlob;
 import coffer.node.peer.placement.PieceId;
@@ -239,7 +241,7 @@ public final class ChunkCalls {
   }
 
   private static boolean isBusy(Throwable failed) {
-    return PeerException.hasStatus(failed, ChunkPaths.BUSY);
+    return PeerRefusal.BUSY.caused(failed);
   }
 
   /** Makes a blob of {@code chunks} chunks durable. */
@@ -309,8 +311,7 @@ public final class ChunkCalls {
         .thenApply(
             answer -> {
               if (answer.length != blobIds.size() * Integer.BYTES) {
-                throw new PeerException(
-                    PeerException.Kind.UNKNOWN, 0, "an answer of the wrong length");
+                throw new PeerException.Unreadable("an answer of the wrong length");
               }
               var held = new int[blobIds.size()];
               ByteBuffer.wrap(answer).asIntBuffer().get(held);
@@ -356,8 +357,7 @@ public final class ChunkCalls {
           if (calls.reachable(to)) {
             failIfSilent(to, answer);
           } else {
-            answer.completeExceptionally(
-                new PeerException(PeerException.Kind.UNKNOWN, 0, "the node does not answer"));
+            answer.completeExceptionally(new PeerException.Unanswered("the node does not answer"));
           }
         });
   }
@@ -377,8 +377,7 @@ public final class ChunkCalls {
               }
               if (failed == null) {
                 peer.slow = false;
-              } else if (StageFailure.cause(failed) instanceof PeerException failure
-                  && failure.kind() == PeerException.Kind.UNKNOWN) {
+              } else if (StageFailure.cause(failed) instanceof PeerException.Unanswered) {
                 avoid(peer);
               }
             });
@@ -406,7 +405,7 @@ public final class ChunkCalls {
   }
 
   private static String path(String... parts) {
-    return "/" + ChunkPaths.PREFIX + String.join("/", parts);
+    return PeerPath.CHUNKS.text() + String.join("/", parts);
   }
 
   private static String query(List<String> options) {

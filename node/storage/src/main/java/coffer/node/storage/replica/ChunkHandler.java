@@ -1,6 +1,10 @@
 package coffer.node.storage.replica;
 
 import coffer.node.peer.PeerHandler;
+import coffer.node.peer.PeerPath;
+import coffer.node.peer.PeerRefusal;
+import coffer.node.peer.RefusalException;
+import coffer.node.peer.Responder;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.BlobStore;
@@ -44,11 +48,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The server for chunk calls of other nodes, registered for {@link #PREFIX}. Calls that write one
- * blob must not overlap. An unfinished blob without calls for {@link #IDLE} is abandoned.
+ * The server for chunk calls of other nodes, at {@link PeerPath#CHUNKS}. Calls that write one blob
+ * must not overlap. An unfinished blob without calls for {@link #IDLE} is abandoned.
  */
 public final class ChunkHandler implements PeerHandler {
-  public static final String PREFIX = ChunkPaths.PREFIX;
 
   private static final Logger LOG = LoggerFactory.getLogger(ChunkHandler.class);
   static final Duration IDLE = Duration.ofMinutes(10);
@@ -118,10 +121,14 @@ public final class ChunkHandler implements PeerHandler {
     buffers.give(body);
   }
 
+  public Responder responder() {
+    return new Responder(PeerPath.CHUNKS, this);
+  }
+
   @Override
   public CompletionStage<Answer> handle(Call call) {
     try {
-      return answer(ChunkRequest.parse(call.path(), call.body()))
+      return answer(ChunkRequest.parse(call.tail(), call.body()))
           .exceptionally(failed -> refusal(StageFailure.cause(failed)));
     } catch (RuntimeException failed) {
       return CompletableFuture.completedFuture(refusal(failed));
@@ -183,7 +190,7 @@ public final class ChunkHandler implements PeerHandler {
     // Pieces that are under way go first. The sender repeats a chunk that is refused here.
     if (bytesWaiting.addAndGet(bytes.length) > (write.chunk() == 0 ? bytesMax : 2 * bytesMax)) {
       bytesWaiting.addAndGet(-bytes.length);
-      return refused(ChunkPaths.BUSY);
+      return refused(PeerRefusal.BUSY);
     }
     CompletionStage<Void> stored;
     try {
@@ -199,7 +206,7 @@ public final class ChunkHandler implements PeerHandler {
       expire();
       var blob = write.chunk() == 0 ? begin(write) : next(write.blobId(), write.chunk());
       if (blob == null) {
-        return refused(write.chunk() == 0 ? ChunkPaths.BUSY : ChunkPaths.OUT_OF_ORDER);
+        return refused(write.chunk() == 0 ? PeerRefusal.BUSY : PeerRefusal.CONFLICT);
       }
       blob.chunks++;
       var appended = blob.blob.append(bytes, bytes.length, buffers::give);
@@ -217,7 +224,7 @@ public final class ChunkHandler implements PeerHandler {
       return null;
     }
     if (open.containsKey(write.blobId())) {
-      throw new Refusal(ChunkPaths.OUT_OF_ORDER);
+      throw PeerRefusal.CONFLICT.because("out of order");
     }
     var begun = new Open(local.receive(write.blobId(), write.storedBytes()));
     begun.usedAt = nanoTime.getAsLong();
@@ -238,7 +245,7 @@ public final class ChunkHandler implements PeerHandler {
     synchronized (open) {
       var blob = next(blobId, chunks);
       return blob == null
-          ? refused(ChunkPaths.OUT_OF_ORDER)
+          ? refused(PeerRefusal.CONFLICT)
           : guarded(blobId, blob, end(blobId, blob, sums));
     }
   }
@@ -355,43 +362,29 @@ public final class ChunkHandler implements PeerHandler {
     return new Answer.Whole(body.array());
   }
 
-  private static <T> CompletionStage<T> refused(int status) {
-    return CompletableFuture.failedFuture(new Refusal(status));
-  }
-
-  /** A refusal with an HTTP status. */
-  private static final class Refusal extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-    private final int status;
-
-    private Refusal(int status) {
-      super(null, null, false, false);
-      this.status = status;
-    }
+  private static <T> CompletionStage<T> refused(PeerRefusal refusal) {
+    return CompletableFuture.failedFuture(refusal.because("refused"));
   }
 
   private static Answer refusal(Throwable failed) {
     return switch (failed) {
-      case Refusal refusal -> new Answer.Refused(refusal.status, "refused");
-      case IllegalArgumentException malformed ->
-          new Answer.Refused(ChunkPaths.MALFORMED, "malformed");
-      case ChunkStoreException storage ->
-          new Answer.Refused(
-              status(storage.kind()),
-              storage.kind() == ChunkStoreException.Kind.FULL ? ChunkPaths.FULL : "storage");
+      case RefusalException refusal -> refusal.answer();
+      case IllegalArgumentException _ -> new Answer.Refused(PeerRefusal.MALFORMED, "malformed");
+      case ChunkStoreException storage -> new Answer.Refused(refusal(storage.kind()), "storage");
       default -> {
         LOG.error("a chunk call failed", failed);
-        yield new Answer.Refused(500, "failed");
+        yield new Answer.Refused(PeerRefusal.FAILED, "failed");
       }
     };
   }
 
-  private static int status(ChunkStoreException.Kind kind) {
+  private static PeerRefusal refusal(ChunkStoreException.Kind kind) {
     return switch (kind) {
-      case FULL, CLOSED, FAILED -> ChunkPaths.FULL_OR_CLOSED;
-      case BUSY -> ChunkPaths.BUSY;
-      case MISSING -> ChunkPaths.MISSING;
-      case DAMAGED -> ChunkPaths.DAMAGED;
+      case FULL -> PeerRefusal.FULL;
+      case CLOSED, FAILED -> PeerRefusal.UNAVAILABLE;
+      case BUSY -> PeerRefusal.BUSY;
+      case MISSING -> PeerRefusal.NOT_FOUND;
+      case DAMAGED -> PeerRefusal.GONE;
     };
   }
 }

@@ -5,7 +5,7 @@ package coffer.node.storage.replica;
  * docs/design/formats.md.
  */
 final class ChunkPaths {
-  static final String PREFIX = "chunks/";
+
   static final String WRITE = "write";
   static final String FINISH = "finish";
   static final String ABANDON = "abandon";
@@ -28,16 +28,6 @@ final class ChunkPaths {
 
   /** Limit of blobs in a call of {@link #DELETE}, {@link #HELD} or {@link #PIECES}. */
   static final int BLOBS_MAX = 4096;
-
-  /** The reason that tells a full drive from one out of service. */
-  static final String FULL = "storage full";
-
-  static final int FULL_OR_CLOSED = 503;
-  static final int BUSY = 429;
-  static final int MISSING = 404;
-  static final int DAMAGED = 410;
-  static final int OUT_OF_ORDER = 409;
-  static final int MALFORMED = 400;
 
   private ChunkPaths() {}
 }

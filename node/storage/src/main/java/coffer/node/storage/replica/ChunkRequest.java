@@ -1,5 +1,6 @@
 package coffer.node.storage.replica;
 
+import coffer.node.peer.PeerPath;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.ShardSums;
 import coffer.node.storage.StoredRange;
@@ -49,7 +50,7 @@ sealed interface ChunkRequest {
   /**
    * Parses a call; throws IllegalArgumentException when it is malformed.
    *
-   * @param path after {@link ChunkPaths#PREFIX}
+   * @param path after {@link PeerPath#CHUNKS}
    */
   static ChunkRequest parse(String path, byte[] body) {
     int mark = path.indexOf('?');

@@ -38,7 +38,7 @@ final class PieceList {
         pieces.add(new HeldBlob(BlobId.of(name).hex(), in.getInt(), in.getLong()));
       }
     } catch (BufferUnderflowException | IllegalArgumentException malformed) {
-      throw new PeerException(PeerException.Kind.UNKNOWN, 0, "a malformed list of pieces");
+      throw new PeerException.Unreadable("a malformed list of pieces");
     }
     return pieces;
   }

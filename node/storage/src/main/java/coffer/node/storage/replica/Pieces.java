@@ -3,6 +3,7 @@ package coffer.node.storage.replica;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerException;
+import coffer.node.peer.PeerRefusal;
 import coffer.node.peer.partition.HeldBlob;
 import coffer.node.peer.placement.Placement;
 import coffer.node.storage.ChunkStoreException;
@@ -97,18 +98,18 @@ public final class Pieces {
 
   /** Whether a failure says that the piece is missing or damaged; any other may pass. */
   public static boolean isGone(Throwable failed) {
-    return isDamaged(failed) || is(failed, ChunkStoreException.Kind.MISSING, ChunkPaths.MISSING);
+    return isDamaged(failed) || is(failed, ChunkStoreException.Kind.MISSING, PeerRefusal.NOT_FOUND);
   }
 
   /** Whether a failure says that the piece has a wrong checksum. */
   public static boolean isDamaged(Throwable failed) {
-    return is(failed, ChunkStoreException.Kind.DAMAGED, ChunkPaths.DAMAGED);
+    return is(failed, ChunkStoreException.Kind.DAMAGED, PeerRefusal.GONE);
   }
 
-  private static boolean is(Throwable failed, ChunkStoreException.Kind kind, int status) {
+  private static boolean is(Throwable failed, ChunkStoreException.Kind kind, PeerRefusal refusal) {
     return switch (StageFailure.cause(failed)) {
       case ChunkStoreException here -> here.kind() == kind;
-      case PeerException there -> there.status() == status;
+      case PeerException.Refused there -> there.refusal() == refusal;
       default -> false;
     };
   }

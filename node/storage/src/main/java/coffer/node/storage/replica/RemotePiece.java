@@ -1,7 +1,7 @@
 package coffer.node.storage.replica;
 
 import coffer.node.peer.Member;
-import coffer.node.peer.PeerException;
+import coffer.node.peer.PeerRefusal;
 import coffer.node.storage.ShardSums;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -61,7 +61,7 @@ final class RemotePiece implements PieceWriter {
   }
 
   private static boolean isOutOfOrder(Throwable failed) {
-    return PeerException.hasStatus(failed, ChunkPaths.OUT_OF_ORDER);
+    return PeerRefusal.CONFLICT.caused(failed);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package coffer.node.storage.replica;
 
 import coffer.node.peer.PeerException;
+import coffer.node.peer.PeerRefusal;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
 import coffer.node.storage.StorageFailures;
@@ -22,7 +23,7 @@ public final class ReplicaFailures {
     var error = new StoreException(Failure.UNAVAILABLE);
     for (var cause : causes) {
       switch (cause) {
-        case PeerException peer when peer.status() == ChunkPaths.BUSY -> {
+        case PeerException.Refused peer when peer.refusal() == PeerRefusal.BUSY -> {
           return new StoreException(Failure.BUSY);
         }
         case ChunkStoreException local when local.kind() == Kind.BUSY -> {
@@ -40,9 +41,7 @@ public final class ReplicaFailures {
   /** Whether a piece was refused for lack of room. */
   public static boolean isFull(Throwable cause) {
     return switch (cause) {
-      case PeerException peer ->
-          peer.status() == ChunkPaths.FULL_OR_CLOSED
-              && String.valueOf(peer.getMessage()).contains(ChunkPaths.FULL);
+      case PeerException.Refused peer -> peer.refusal() == PeerRefusal.FULL;
       case ChunkStoreException local -> local.kind() == Kind.FULL;
       default -> false;
     };
@@ -53,8 +52,6 @@ public final class ReplicaFailures {
    * beforehand.
    */
   static boolean isWithoutDrive(Throwable cause) {
-    return cause instanceof PeerException peer
-        && peer.status() == ChunkPaths.FULL_OR_CLOSED
-        && !isFull(peer);
+    return PeerRefusal.UNAVAILABLE.caused(cause);
   }
 }

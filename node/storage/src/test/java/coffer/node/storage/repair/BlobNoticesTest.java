@@ -23,9 +23,8 @@ final class BlobNoticesTest {
     cluster.objectsOn = List.of(cluster.node(0), cluster.node(1));
     for (var node : cluster.nodes) {
       int number = cluster.nodes.indexOf(node);
-      node.handlers.put(
-          BlobNotices.PATH,
-          new BlobNotices.Receiver(
+      node.serve(
+          BlobNotices.responders(
               (scope, blob) -> told.add(number + " " + scope.id() + " " + blob),
               () -> told.add(number + " gap")));
     }

@@ -2,14 +2,14 @@ package coffer.node.storage.repair;
 
 import static coffer.node.storage.MemoryCluster.REGION;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import coffer.node.peer.Member;
-import coffer.node.peer.PeerHandler;
+import coffer.node.peer.PeerRefusal;
+import coffer.node.peer.Responders;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.PieceId;
@@ -290,7 +290,7 @@ final class LayoutRepairTest {
     var surplus =
         nodes.stream().filter(node -> node.disk.blobs.isEmpty()).findFirst().orElseThrow();
     nodes.forEach(node -> node.starting = node != surplus);
-    cluster.network.refusal = "too many calls";
+    cluster.network.refusal = PeerRefusal.BUSY;
     blob.put(surplus.disk, blob.copy(0));
     cluster.repair.settle();
 
@@ -426,11 +426,14 @@ final class LayoutRepairTest {
             "nowhere " + piece,
             ("region " + piece + "\n").repeat(257))) {
       var answer =
-          handler
-              .handle(RepairHandler.CONFIRM, body.getBytes(StandardCharsets.UTF_8))
+          Responders.handle(
+                  handler.responders(),
+                  Responders.SOME_NODE,
+                  "/repair/confirm",
+                  body.getBytes(StandardCharsets.UTF_8))
               .toCompletableFuture()
               .join();
-      assertEquals(400, assertInstanceOf(PeerHandler.Answer.Refused.class, answer).status());
+      assertEquals(400, Responders.status(answer));
     }
   }
 

@@ -4,6 +4,7 @@ import static coffer.node.storage.MemoryCluster.REGION;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import coffer.node.peer.PeerHandler;
+import coffer.node.peer.PeerPath;
 import coffer.node.peer.partition.BlobList;
 import coffer.node.peer.partition.ListedBlob;
 import coffer.node.peer.placement.Placement;
@@ -22,7 +23,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -59,13 +59,23 @@ public final class ManualRepair {
 
   /** Lets the node answer the calls of repair. Its repair is created when it is first needed. */
   public void install(Node node) {
-    for (var path : List.of(RepairHandler.PATH, BlobNotices.PATH)) {
+    for (var path :
+        List.of(
+            PeerPath.CONFIRM_PIECES,
+            PeerPath.COUNT_DRIVES,
+            PeerPath.RECHECK_PIECES,
+            PeerPath.NEW_BLOBS,
+            PeerPath.MISSED_BLOBS)) {
       node.handlers.put(path, call -> handler(node, path).handle(call));
     }
   }
 
-  private PeerHandler handler(Node node, String path) {
-    return Objects.requireNonNull(healing(node).handlers().get(path));
+  private PeerHandler handler(Node node, PeerPath path) {
+    return healing(node).responders().stream()
+        .filter(responder -> responder.path() == path)
+        .findFirst()
+        .orElseThrow()
+        .handler();
   }
 
   private Collection<ListedBlob> listed() {

@@ -26,10 +26,8 @@ final class RepairCallsTest {
         (_, _, _, timeout) ->
             timeout.compareTo(Duration.ofSeconds(10)) > 0
                 ? CompletableFuture.completedStage("3\n0".getBytes(UTF_8))
-                : CompletableFuture.failedStage(
-                    new PeerException(PeerException.Kind.UNKNOWN, 0, "timed out"));
-    var calls =
-        new RepairCalls(afterTenSeconds, pieces, view, new RepairHandler(self.disk, view, null));
+                : CompletableFuture.failedStage(new PeerException.Unanswered("timed out"));
+    var calls = new RepairCalls(afterTenSeconds, view, new RepairHandler(self.disk, view, null));
 
     slow.hangs = _ -> true;
     var _ = pieces.at(slow.member, List.of("03" + "0".repeat(30)));

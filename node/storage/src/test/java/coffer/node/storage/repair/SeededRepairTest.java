@@ -54,9 +54,7 @@ final class SeededRepairTest {
     blobs.forEach(blob -> owed.put(blob, SURVIVED));
     cluster.network.answered =
         (node, name) -> {
-          while (name.equals(RepairHandler.CONFIRM)
-              && working.size() < 3
-              && random.nextInt(3) == 0) {
+          while (name.equals("confirm") && working.size() < 3 && random.nextInt(3) == 0) {
             step(false);
           }
         };

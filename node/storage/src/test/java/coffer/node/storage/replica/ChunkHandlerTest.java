@@ -8,7 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.peer.PeerHandler.Answer;
 import coffer.node.peer.PeerHandler.Call;
-import coffer.node.peer.tls.NodeName;
+import coffer.node.peer.PeerRefusal;
+import coffer.node.peer.Responders;
 import coffer.node.storage.MemoryLocalBlobs;
 import java.time.Clock;
 import java.time.Duration;
@@ -63,7 +64,7 @@ final class ChunkHandlerTest {
   void piecesUnderWayHaveMoreRoomThanNewOnes() {
     var small = new ChunkHandler(disk, (_, _) -> {}, () -> nanos, 10);
     assertInstanceOf(Answer.Whole.class, answer(small, "write/" + TABLE + "/0", new byte[10]));
-    var refused = new Answer.Refused(429, "refused");
+    var refused = new Answer.Refused(PeerRefusal.BUSY, "refused");
     assertEquals(refused, answer(small, "write/" + RUN + "/0?bytes=11", new byte[11]));
     assertEquals(refused, answer(small, "write/" + TABLE + "/1", new byte[21]));
     assertInstanceOf(Answer.Whole.class, answer(small, "write/" + TABLE + "/1", new byte[20]));
@@ -199,7 +200,7 @@ final class ChunkHandlerTest {
   }
 
   private int refused(String path, byte[] body) {
-    return assertInstanceOf(Answer.Refused.class, answer(path, body), path).status();
+    return Responders.status(assertInstanceOf(Answer.Refused.class, answer(path, body), path));
   }
 
   private Answer answer(String path, byte[] body) {
@@ -207,9 +208,6 @@ final class ChunkHandlerTest {
   }
 
   private static Answer answer(ChunkHandler handler, String path, byte[] body) {
-    return handler
-        .handle(new Call(new NodeName("cluster", "zone", "node"), path, body))
-        .toCompletableFuture()
-        .join();
+    return handler.handle(new Call(Responders.SOME_NODE, path, body)).toCompletableFuture().join();
   }
 }

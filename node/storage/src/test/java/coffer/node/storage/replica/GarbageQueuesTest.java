@@ -9,13 +9,14 @@ import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler.Answer;
 import coffer.node.peer.PeerHandler.Call;
+import coffer.node.peer.PeerRefusal;
+import coffer.node.peer.Responders;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.Layout;
 import coffer.node.peer.placement.Partitions;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.placement.SlotTable;
-import coffer.node.peer.tls.NodeName;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.DueGarbage;
 import coffer.node.storage.MemoryLocalBlobs;
@@ -78,15 +79,14 @@ final class GarbageQueuesTest implements FakePeerCalls, ClusterView {
     if (path.endsWith(ChunkPaths.VACANT)) {
       node.questions.incrementAndGet();
       if (node.refusesTheQuestion) {
-        return CompletableFuture.failedStage(
-            new PeerException(PeerException.Kind.REFUSED, ChunkPaths.MALFORMED, "unknown"));
+        return CompletableFuture.failedStage(PeerException.of(PeerRefusal.MALFORMED, "unknown"));
       }
       // Unlike the handler, this gives the right answer however busy the machine is.
       return new VacantPartitions(node.disk, Duration.ofMinutes(1))
           .find()
           .thenApply(BitSet::toByteArray);
     }
-    var call = new Call(new NodeName("c", "z", "n0"), path.substring("/chunks/".length()), body);
+    var call = new Call(Responders.SOME_NODE, path.substring("/chunks/".length()), body);
     return node.awake
         .thenCompose(_ -> node.handler.handle(call))
         .thenApply(answer -> ((Answer.Whole) answer).body());
@@ -218,7 +218,7 @@ final class GarbageQueuesTest implements FakePeerCalls, ClusterView {
     var dead = node("n1");
     dead.awake = new CompletableFuture<>();
     var batches = List.of(collect(stored(10)), collect(stored(10)), collect(stored(10)));
-    dead.awake.completeExceptionally(new PeerException(PeerException.Kind.UNKNOWN, 0, "silent"));
+    dead.awake.completeExceptionally(new PeerException.Unanswered("silent"));
     assertTrue(batches.stream().allMatch(CompletableFuture::join));
     assertEquals(10, dead.idsHeard.get());
   }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.node.peer.FakePeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
+import coffer.node.peer.PeerRefusal;
 import coffer.node.peer.PeerStream;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -21,6 +22,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests of a blob whose third replica answers only when the test lets it, by the test's clock. */
 final class ReplicatedBlobTest {
@@ -154,8 +157,7 @@ final class ReplicatedBlobTest {
   void chunksBehindOneThatFoundNoRoomAreSentAgainInTurn() {
     var blob = blob(4);
     Stream.generate(() -> append(blob)).limit(3).forEach(CompletableFuture::join);
-    List.of(ChunkPaths.BUSY, ChunkPaths.OUT_OF_ORDER, ChunkPaths.OUT_OF_ORDER)
-        .forEach(this::refuse);
+    List.of(PeerRefusal.BUSY, PeerRefusal.CONFLICT, PeerRefusal.CONFLICT).forEach(this::refuse);
     append(blob);
     pass(Duration.ofSeconds(1));
     for (int chunk = 0; chunk < 4; chunk++) {
@@ -191,7 +193,7 @@ final class ReplicatedBlobTest {
   @Test
   void chunksBehindOneThatFailedDoNotCount() {
     lagging();
-    refuse(ChunkPaths.FULL_OR_CLOSED);
+    refuse(PeerRefusal.UNAVAILABLE);
     answerAll();
     assertEquals("abandon", lateCalls.getLast());
     assertEquals(List.of(), reused);
@@ -298,10 +300,8 @@ final class ReplicatedBlobTest {
             /* endsEarly= */ true));
   }
 
-  private void refuse(int status) {
-    unanswered
-        .remove()
-        .completeExceptionally(new PeerException(PeerException.Kind.REFUSED, status, ""));
+  private void refuse(PeerRefusal refusal) {
+    unanswered.remove().completeExceptionally(PeerException.of(refusal, ""));
   }
 
   @Test
@@ -316,17 +316,17 @@ final class ReplicatedBlobTest {
     assertTrue(written.isDone() && !written.isCompletedExceptionally());
   }
 
-  @Test
-  void oneCopySufficesOnlyIfTheNodeHasNoOtherDrive() {
-    for (int status : List.of(ChunkPaths.FULL_OR_CLOSED, ChunkPaths.BUSY)) {
-      var written = onOneNode();
-      pass(ChunkCalls.BUSY_TIMEOUT);
-      refuse(status);
-      refuse(status);
-      answer();
-      assertTrue(written.isDone());
-      assertEquals(status == ChunkPaths.BUSY, written.isCompletedExceptionally());
-    }
+  /** A node that is starting, or does not know the writer yet, may have all its drives. */
+  @ParameterizedTest
+  @EnumSource(PeerRefusal.class)
+  void oneCopySufficesOnlyIfTheNodeHasNoOtherDrive(PeerRefusal refusal) {
+    var written = onOneNode();
+    pass(ChunkCalls.BUSY_TIMEOUT);
+    refuse(refusal);
+    refuse(refusal);
+    answer();
+    assertTrue(written.isDone());
+    assertEquals(refusal != PeerRefusal.UNAVAILABLE, written.isCompletedExceptionally());
   }
 
   @Test
@@ -346,7 +346,7 @@ final class ReplicatedBlobTest {
   @Test
   void arrayOfACallThatTimedOutIsNotReused() {
     append(blob(1));
-    unanswered.remove().completeExceptionally(new PeerException(PeerException.Kind.UNKNOWN, 0, ""));
+    unanswered.remove().completeExceptionally(new PeerException.Unanswered(""));
     assertEquals(List.of(), reused);
   }
 }

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.peer.PeerHandler.Answer;
 import coffer.node.peer.PeerHandler.Call;
+import coffer.node.peer.Responders;
 import coffer.node.peer.placement.Partitions;
-import coffer.node.peer.tls.NodeName;
 import coffer.node.storage.MemoryLocalBlobs;
 import coffer.node.storage.disk.LocalBlobs;
 import java.lang.reflect.Proxy;
@@ -48,7 +48,7 @@ final class VacantPartitionsTest {
   void callNamesAllPartitionsWithoutAPiece() {
     var blobId = disk.newBlobId(OptionalLong.of(1));
     disk.blobs.put(blobId, List.of(new byte[1]));
-    var call = new Call(new NodeName("c", "z", "n"), ChunkPaths.VACANT, new byte[0]);
+    var call = new Call(Responders.SOME_NODE, ChunkPaths.VACANT, new byte[0]);
     var vacant = new BitSet();
     // A busy machine may make the node give up, and name none.
     while (vacant.isEmpty()) {

@@ -76,8 +76,7 @@ final class RemoteBlobListTest {
     rows.delete(commit(600, OLD).getFirst());
     commit(70, Duration.ZERO);
     assertEquals(new ListComparison.Result(true, List.of()), comparison().compare());
-    assertEquals(
-        3, Collections.frequency(rows.questions, ListHandler.SCAN), "a call for each step");
+    assertEquals(3, Collections.frequency(rows.questions, "scan"), "a call for each step");
 
     rows.beforeAnswer = _ -> rows.commit(List.of(rows.id(6, true, OLD)), 100);
     assertEquals(new ListComparison.Result(false, List.of()), comparison().compare());
@@ -206,7 +205,7 @@ final class RemoteBlobListTest {
     var found = Differences.of(list, reader.disk.catalogue(), share).in(5);
     assertEquals(5, found.size());
     assertEquals(Differences.of(own, reader.disk.catalogue(), share).in(5), found);
-    assertFalse(rows.questions.contains(ListHandler.PAGE));
+    assertFalse(rows.questions.contains("page"));
 
     reader.disk.blobs.remove(piece.apply(old.getLast()));
     found = Differences.of(list, reader.disk.catalogue(), share).in(5);

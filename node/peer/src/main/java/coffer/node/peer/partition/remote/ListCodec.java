@@ -1,5 +1,6 @@
 package coffer.node.peer.partition.remote;
 
+import coffer.node.peer.PeerRefusal;
 import coffer.node.peer.partition.Cut;
 import coffer.node.peer.partition.Digest;
 import coffer.node.peer.partition.ListedBlob;
@@ -7,6 +8,7 @@ import coffer.node.peer.partition.SplitDigest;
 import coffer.node.peer.placement.Partitions;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Scope;
+import coffer.node.peer.route.BodyCodec;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInput;
@@ -40,8 +42,8 @@ final class ListCodec {
   private ListCodec() {}
 
   /** Writes a message or a part of it. */
-  interface Writing {
-    void to(DataOutput out) throws IOException;
+  interface Writing<T> {
+    void to(DataOutput out, T value) throws IOException;
   }
 
   /** Reads a message or a part of it. */
@@ -49,35 +51,42 @@ final class ListCodec {
     T from(DataInput in) throws IOException;
   }
 
-  static byte[] encode(Writing message) {
-    var bytes = new ByteArrayOutputStream();
-    try {
-      message.to(new DataOutputStream(bytes));
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
+  /** A {@link ListedBlob} without its scope, which both sides know from the group. */
+  record Entry(String blobId, long storedBytes, boolean garbage) {
+    static List<Entry> of(List<ListedBlob> blobs) {
+      return blobs.stream()
+          .map(blob -> new Entry(blob.blobId(), blob.storedBytes(), blob.garbage()))
+          .toList();
     }
-    return bytes.toByteArray();
-  }
 
-  /** Fails with {@link IllegalArgumentException} unless the bytes are exactly one message. */
-  static <T> T decode(byte[] bytes, Reading<T> message) {
-    var in = new ByteArrayInputStream(bytes);
-    var decoded = read(in, message);
-    require(in.available() == 0, "bytes after the end of the message");
-    return decoded;
-  }
-
-  /** As {@link #decode}, for the first part of a message. */
-  static <T> T decodeBeginning(byte[] bytes, Reading<T> part) {
-    return read(new ByteArrayInputStream(bytes), part);
-  }
-
-  private static <T> T read(ByteArrayInputStream in, Reading<T> part) {
-    try {
-      return part.from(new DataInputStream(in));
-    } catch (IOException truncated) {
-      throw new IllegalArgumentException("a truncated message", truncated);
+    static List<ListedBlob> in(Scope scope, List<Entry> entries) {
+      return entries.stream()
+          .map(entry -> new ListedBlob(scope, entry.blobId, entry.storedBytes, entry.garbage))
+          .toList();
     }
+  }
+
+  /** A {@link Cut} without the scope of its blobs. */
+  record CutEntries(SplitDigest older, List<Entry> newest) {}
+
+  /** The codec of a body that is exactly one message. */
+  static <T> BodyCodec<T> message(Writing<T> writing, Reading<T> reading) {
+    return new BodyCodec<>(
+        value -> {
+          var bytes = new ByteArrayOutputStream();
+          try {
+            writing.to(new DataOutputStream(bytes), value);
+          } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+          }
+          return bytes.toByteArray();
+        },
+        body -> {
+          var in = new DataInputStream(new ByteArrayInputStream(body));
+          var value = reading.from(in);
+          require(in.available() == 0, "bytes after the end of the message");
+          return value;
+        });
   }
 
   private static void require(boolean condition, String otherwise) {
@@ -89,7 +98,9 @@ final class ListCodec {
   /** Reads a number from 0 to {@code max}. */
   static int readNumber(DataInput in, int max) throws IOException {
     int number = in.readInt();
-    require(number >= 0 && number <= max, "a number outside 0 to " + max);
+    if (number < 0 || number > max) {
+      throw PeerRefusal.MALFORMED.because("a number outside 0 to " + max);
+    }
     return number;
   }
 
@@ -127,7 +138,7 @@ final class ListCodec {
     return readAll(in, max, ListCodec::readId);
   }
 
-  static void writeEntries(DataOutput out, List<ListedBlob> entries) throws IOException {
+  static void writeEntries(DataOutput out, List<Entry> entries) throws IOException {
     out.writeInt(entries.size());
     for (var entry : entries) {
       writeId(out, entry.blobId());
@@ -136,9 +147,8 @@ final class ListCodec {
     }
   }
 
-  static List<ListedBlob> readEntries(DataInput in, Scope scope) throws IOException {
-    return readAll(
-        in, ENTRIES_MAX, _ -> new ListedBlob(scope, readId(in), in.readLong(), in.readBoolean()));
+  static List<Entry> readEntries(DataInput in) throws IOException {
+    return readAll(in, ENTRIES_MAX, _ -> new Entry(readId(in), in.readLong(), in.readBoolean()));
   }
 
   private static void writeSplit(DataOutput out, SplitDigest split) throws IOException {
@@ -181,7 +191,7 @@ final class ListCodec {
     return digests;
   }
 
-  static void writeCut(DataOutput out, Optional<Cut<SplitDigest>> cut) throws IOException {
+  static void writeCut(DataOutput out, Optional<CutEntries> cut) throws IOException {
     out.writeBoolean(cut.isPresent());
     if (cut.isPresent()) {
       writeSplit(out, cut.get().older());
@@ -189,9 +199,9 @@ final class ListCodec {
     }
   }
 
-  static Optional<Cut<SplitDigest>> readCut(DataInput in, Scope scope) throws IOException {
+  static Optional<CutEntries> readCut(DataInput in) throws IOException {
     return in.readBoolean()
-        ? Optional.of(new Cut<>(readSplit(in), readEntries(in, scope)))
+        ? Optional.of(new CutEntries(readSplit(in), readEntries(in)))
         : Optional.empty();
   }
 

@@ -1,49 +1,32 @@
 package coffer.node.peer.partition.remote;
 
-import coffer.node.peer.PeerHandler;
-import coffer.node.peer.partition.Horizon;
+import coffer.node.peer.PeerRefusal;
+import coffer.node.peer.Responder;
+import coffer.node.peer.partition.remote.ListCodec.CutEntries;
+import coffer.node.peer.partition.remote.ListCodec.Entry;
+import coffer.node.peer.partition.remote.ListRoutes.Request;
+import coffer.node.peer.route.PeerRoute;
 import coffer.stage.Reason;
-import coffer.stage.StageFailure;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * This node's answers to the {@link RemoteBlobList}s of others. It keeps nothing for a caller.
  * Whatever it cannot answer for certain, it refuses.
  */
-public final class ListHandler implements PeerHandler {
-  /** The prefix of the calls; the name of the question follows. */
-  public static final String PATH = "/list/";
-
-  static final String BARRIER = "barrier";
-  static final String DIGESTS = "digests";
-  static final String CUT = "cut";
-  static final String PAGE = "page";
-  static final String FIND = "find";
-  static final String SCAN = "scan";
-
-  /** How long one call scans rows. The scans of several nodes take turns. */
-  static final Duration SCAN_STEP = Duration.ofSeconds(1);
-
-  /** The most calls that wait for a reader, and for the scanner. */
-  static final int WAITING_MAX = 128;
+public final class ListHandler {
 
   private static final int READERS = 4;
 
@@ -57,25 +40,6 @@ public final class ListHandler implements PeerHandler {
    * runs. After a restart they may be older, and the ticket is another one.
    */
   private final long ticket = new SecureRandom().nextLong();
-
-  /** The beginning of each question; a barrier has no ticket yet, and sends 0. */
-  record Head(String group, Purpose purpose, long ticket) {
-    void writeTo(DataOutput out) throws IOException {
-      out.writeUTF(group);
-      out.writeBoolean(purpose == Purpose.SWEEP);
-      out.writeLong(ticket);
-    }
-
-    static Head readFrom(DataInput in) throws IOException {
-      return new Head(
-          in.readUTF(), in.readBoolean() ? Purpose.SWEEP : Purpose.REPAIR, in.readLong());
-    }
-  }
-
-  /** The reads that answer a question. Blocks. */
-  private interface Query {
-    void answer(ReplicaList replica, DataOutput out) throws IOException;
-  }
 
   /**
    * Has no threads while nobody asks, and needs no closing.
@@ -107,89 +71,82 @@ public final class ListHandler implements PeerHandler {
             threads,
             5,
             TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(WAITING_MAX),
+            new ArrayBlockingQueue<>(ListRoutes.WAITING_MAX),
             Thread.ofPlatform().daemon().name("coffer-list-answer").factory());
     pool.allowCoreThreadTimeOut(true);
     return pool;
   }
 
-  @Override
-  public CompletionStage<Answer> handle(Call call) {
-    var name = call.path();
-    try {
-      var head = ListCodec.decodeBeginning(call.body(), Head::readFrom);
-      var replica = replicas.apply(head.group());
-      if (replica.isEmpty()) {
-        return refused(404, "it has no replica of the group, or no layout for its blobs");
-      }
-      if (!name.equals(BARRIER) && head.ticket() != ticket) {
-        return refused(409, "it has restarted since its barrier");
-      }
-      Supplier<Answer> answer = () -> answer(call, replica.get(), head.purpose());
-      var answered =
-          name.equals(BARRIER)
-              ? replica.get().barrier().thenApply(_ -> answer.get())
-              : CompletableFuture.supplyAsync(answer, name.equals(SCAN) ? scanner : readers);
-      return answered.exceptionally(ListHandler::refusal);
-    } catch (IllegalArgumentException malformed) {
-      return CompletableFuture.completedStage(refusal(malformed));
-    } catch (RejectedExecutionException busy) {
-      return refused(429, "too many calls wait for its list");
+  public List<Responder> responders() {
+    return Stream.of(
+            ListRoutes.BARRIER.answerLater((_, request) -> barrier(request)),
+            reading(ListRoutes.DIGESTS, readers, (replica, _) -> replica.splitDigests()),
+            reading(ListRoutes.CUT, readers, ListHandler::cut),
+            reading(ListRoutes.PAGE, readers, ListHandler::page),
+            reading(ListRoutes.FIND, readers, ListHandler::find),
+            reading(ListRoutes.SCAN, scanner, this::scan))
+        .map(
+            responder ->
+                responder.refusingFailures(
+                    failure -> PeerRefusal.UNAVAILABLE.because(Reason.of(failure))))
+        .toList();
+  }
+
+  private CompletionStage<Long> barrier(Request<?> request) {
+    var replica = replica(request);
+    return replica.barrier().thenApply(_ -> unlessDoubted(replica, request, ticket));
+  }
+
+  private <Q, A> Responder reading(
+      PeerRoute<Request<Q>, A> route, Executor threads, BiFunction<ReplicaList, Q, A> read) {
+    return route.answerOn(
+        threads,
+        (_, request) -> {
+          var replica = replica(request);
+          if (request.ticket() != ticket) {
+            throw PeerRefusal.CONFLICT.because("it has restarted since its barrier");
+          }
+          return unlessDoubted(replica, request, read.apply(replica, request.question()));
+        });
+  }
+
+  private ReplicaList replica(Request<?> request) {
+    return replicas
+        .apply(request.group())
+        .orElseThrow(
+            () ->
+                PeerRefusal.NOT_FOUND.because(
+                    "it has no replica of the group, or no layout for its blobs"));
+  }
+
+  /** This comes after the reads, so that it includes what was found out during them. */
+  private static <A> A unlessDoubted(ReplicaList replica, Request<?> request, A reply) {
+    if (request.purpose() == Purpose.SWEEP && replica.isDoubted()) {
+      throw PeerRefusal.CONFLICT.because("a replica has another history, or has lost entries");
     }
+    return reply;
   }
 
-  private static Answer refusal(Throwable failure) {
-    boolean malformed = StageFailure.cause(failure) instanceof IllegalArgumentException;
-    return new Answer.Refused(malformed ? 400 : 503, Reason.of(failure));
+  private static Optional<CutEntries> cut(ReplicaList replica, ListRoutes.CutAt at) {
+    return replica
+        .cut(at.partition(), at.horizon())
+        .map(cut -> new CutEntries(cut.older(), Entry.of(cut.newest())));
   }
 
-  private Answer answer(Call call, ReplicaList replica, Purpose purpose) {
-    // The IDs of a scan take several times the memory of their bytes, so they wait as bytes.
-    var query = ListCodec.decode(call.body(), in -> query(call.path(), in));
-    var body = ListCodec.encode(out -> query.answer(replica, out));
-    // This comes last, so that it includes what was found out during the reads.
-    return purpose == Purpose.SWEEP && replica.isDoubted()
-        ? new Answer.Refused(409, "a replica has another history, or has lost entries")
-        : new Answer.Whole(body);
+  private static List<Entry> page(ReplicaList replica, ListRoutes.Page page) {
+    return Entry.of(replica.page(page.partition(), page.after(), page.limit()));
   }
 
-  private Query query(String name, DataInput in) throws IOException {
-    var _ = Head.readFrom(in);
-    return switch (name) {
-      case BARRIER -> (_, out) -> out.writeLong(ticket);
-      case DIGESTS -> (replica, out) -> ListCodec.writeDigests(out, replica.splitDigests());
-      case CUT -> {
-        int partition = ListCodec.readPartition(in);
-        var horizon = new Horizon(in.readLong());
-        yield (replica, out) -> ListCodec.writeCut(out, replica.cut(partition, horizon));
-      }
-      case PAGE -> {
-        int partition = ListCodec.readPartition(in);
-        var after = ListCodec.readIds(in, 1).stream().findFirst();
-        int limit = ListCodec.readNumber(in, ListCodec.ENTRIES_MAX);
-        yield (replica, out) -> ListCodec.writeEntries(out, replica.page(partition, after, limit));
-      }
-      case FIND -> {
-        var blobIds = ListCodec.readIds(in, ListCodec.ENTRIES_MAX);
-        yield (replica, out) ->
-            ListCodec.writeEntries(
-                out, blobIds.stream().flatMap(id -> replica.find(id).stream()).toList());
-      }
-      case SCAN -> {
-        var from = ListCodec.readPosition(in);
-        var sought = ListCodec.readIds(in, ListCodec.SOUGHT_MAX);
-        yield (replica, out) ->
-            ListCodec.writeScanned(out, scan(replica, from, new HashSet<>(sought)));
-      }
-      default -> throw new IllegalArgumentException("no such question");
-    };
+  private static List<Entry> find(ReplicaList replica, List<String> blobIds) {
+    return Entry.of(blobIds.stream().flatMap(id -> replica.find(id).stream()).toList());
   }
 
   /** Returns those of the sought blobs that the rows of one step name. */
-  private ReplicaList.Scanned scan(ReplicaList replica, byte[] from, Set<String> sought) {
+  private ReplicaList.Scanned scan(ReplicaList replica, ListRoutes.Scan asked) {
+    var sought = new HashSet<>(asked.sought());
     long begun = nanoTime.getAsLong();
     var named = new ArrayList<String>();
-    var next = Optional.of(from);
+    var next = Optional.of(asked.from());
     do {
       var step = replica.scan(next.orElseThrow());
       for (var blobId : step.blobIds()) {
@@ -198,11 +155,7 @@ public final class ListHandler implements PeerHandler {
         }
       }
       next = step.next();
-    } while (next.isPresent() && nanoTime.getAsLong() - begun < SCAN_STEP.toNanos());
+    } while (next.isPresent() && nanoTime.getAsLong() - begun < ListRoutes.SCAN_STEP.toNanos());
     return new ReplicaList.Scanned(named, next);
-  }
-
-  private static CompletionStage<Answer> refused(int status, String why) {
-    return CompletableFuture.completedStage(new Answer.Refused(status, why));
   }
 }

@@ -12,7 +12,7 @@ import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.GroupDirectory.Group;
 import coffer.node.peer.placement.Layout;
 import coffer.node.peer.placement.Partitions;
-import java.time.Duration;
+import coffer.node.peer.route.Nothing;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,11 +28,6 @@ import java.util.stream.IntStream;
  * package's description has its invariants.
  */
 public final class RemoteBlobList implements BlobList {
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
-
-  /** A step of a scan may wait for one of each other node. */
-  private static final Duration SCAN_TIMEOUT =
-      ListHandler.SCAN_STEP.multipliedBy(ListHandler.WAITING_MAX).plus(TIMEOUT);
 
   private final Group group;
   private final ReplicaCalls replicas;
@@ -76,7 +71,7 @@ public final class RemoteBlobList implements BlobList {
   }
 
   private List<SplitDigest> splitDigests() {
-    return replicas.ask(ListHandler.DIGESTS, _ -> {}, ListCodec::readDigests, TIMEOUT);
+    return replicas.ask(ListRoutes.DIGESTS, Nothing.NOTHING);
   }
 
   /** Without a layout, a replica would have to read its whole list for the share of each node. */
@@ -97,28 +92,15 @@ public final class RemoteBlobList implements BlobList {
   @Override
   public Optional<Cut<Digest>> cut(Share share, int partition, Horizon horizon) {
     var layout = layout(share);
-    var answer =
-        replicas.ask(
-            ListHandler.CUT,
-            out -> {
-              out.writeInt(partition);
-              out.writeLong(horizon.millis());
-            },
-            in -> ListCodec.readCut(in, group.scope()),
-            TIMEOUT);
-    return answer.map(cut -> cut.map(older -> older.ofShare(share, layout, partition)));
+    return replicas
+        .ask(ListRoutes.CUT, new ListRoutes.CutAt(partition, horizon))
+        .map(cut -> new Cut<>(cut.older().ofShare(share, layout, partition), blobs(cut.newest())));
   }
 
   /** Fails for a limit of more than 2,048. */
   @Override
   public List<ListedBlob> page(int partition, Optional<String> after, int limit) {
-    return entries(
-        ListHandler.PAGE,
-        out -> {
-          out.writeInt(partition);
-          ListCodec.writeIds(out, after.stream().toList());
-          out.writeInt(limit);
-        });
+    return blobs(replicas.ask(ListRoutes.PAGE, new ListRoutes.Page(partition, after, limit)));
   }
 
   @Override
@@ -130,13 +112,9 @@ public final class RemoteBlobList implements BlobList {
   public List<ListedBlob> findAll(List<String> blobIds) {
     var found = new ArrayList<ListedBlob>();
     for (var some : batches(blobIds, ListCodec.ENTRIES_MAX)) {
-      found.addAll(entries(ListHandler.FIND, out -> ListCodec.writeIds(out, some)));
+      found.addAll(blobs(replicas.ask(ListRoutes.FIND, some)));
     }
     return found;
-  }
-
-  private List<ListedBlob> entries(String name, ListCodec.Writing question) {
-    return replicas.ask(name, question, in -> ListCodec.readEntries(in, group.scope()), TIMEOUT);
   }
 
   @Override
@@ -144,7 +122,7 @@ public final class RemoteBlobList implements BlobList {
     var named = new HashSet<String>();
     for (var sought : batches(blobIds, ListCodec.SOUGHT_MAX)) {
       for (var next = Optional.of(new byte[0]); next.isPresent(); ) {
-        var step = scan(next.get(), sought);
+        var step = replicas.ask(ListRoutes.SCAN, new ListRoutes.Scan(next.get(), sought));
         named.addAll(step.blobIds());
         next = step.next();
       }
@@ -154,18 +132,11 @@ public final class RemoteBlobList implements BlobList {
     return named;
   }
 
-  private ReplicaList.Scanned scan(byte[] from, List<String> sought) {
-    return replicas.ask(
-        ListHandler.SCAN,
-        out -> {
-          ListCodec.writePosition(out, from);
-          ListCodec.writeIds(out, sought);
-        },
-        ListCodec::readScanned,
-        SCAN_TIMEOUT);
-  }
-
   private static List<List<String>> batches(Collection<String> blobIds, int size) {
     return blobIds.stream().gather(Gatherers.windowFixed(size)).toList();
+  }
+
+  private List<ListedBlob> blobs(List<ListCodec.Entry> entries) {
+    return ListCodec.Entry.in(group.scope(), entries);
   }
 }

@@ -2,10 +2,12 @@ package coffer.node.peer.partition.remote;
 
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
+import coffer.node.peer.partition.remote.ListRoutes.Request;
 import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.GroupDirectory.Group;
+import coffer.node.peer.route.Nothing;
+import coffer.node.peer.route.PeerRoute;
 import coffer.stage.Reason;
-import java.io.DataInput;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -25,8 +27,6 @@ import java.util.function.Supplier;
  * after it has passed a barrier. Safe for use by several threads.
  */
 final class ReplicaCalls {
-  /** A replica waits up to ten seconds for its rows, after it has found its leader. */
-  private static final Duration BARRIER_TIMEOUT = Duration.ofSeconds(30);
 
   /** How long a group counts as silent after none of its replicas has answered. */
   static final Duration PAUSE = Duration.ofSeconds(15);
@@ -77,19 +77,17 @@ final class ReplicaCalls {
    *
    * @throws IllegalStateException if there is no answer, or it is malformed
    */
-  <T> T ask(
-      String name, ListCodec.Writing question, ListCodec.Reading<T> answer, Duration timeout) {
-    return pausingOnFailure(() -> askInTurn(name, question, answer, timeout));
+  <Q, A> A ask(PeerRoute<Request<Q>, A> route, Q question) {
+    return pausingOnFailure(() -> askInTurn(route, question));
   }
 
-  private <T> T askInTurn(
-      String name, ListCodec.Writing question, ListCodec.Reading<T> answer, Duration timeout) {
+  private <Q, A> A askInTurn(PeerRoute<Request<Q>, A> route, Q question) {
     var tried = new HashSet<String>();
     for (int attempt = 0; ; attempt++) {
       var asked = current.orElseGet(() -> renew(tried));
       try {
         return await(
-            asked.node(), send(asked.node(), asked.ticket(), name, question, timeout), answer);
+            asked.node(), route.ask(calls, asked.node(), request(asked.ticket(), question)));
       } catch (IllegalStateException unanswered) {
         // If another thread has just chosen a replica, this costs no more than a barrier.
         current = Optional.empty();
@@ -139,7 +137,8 @@ final class ReplicaCalls {
     for (var node : holders()) {
       if (!excluded.contains(node.nodeId()) && calls.reachable(node)) {
         try {
-          return passed(node, sendBarrier(node));
+          var ticket = ListRoutes.BARRIER.ask(calls, node, request(0, Nothing.NOTHING));
+          return new Current(node, await(node, ticket));
         } catch (IllegalStateException unanswered) {
           failing = node.nodeId();
           failure = unanswered;
@@ -156,12 +155,14 @@ final class ReplicaCalls {
     if (nodes.isEmpty() || nodes.size() < group.holders().size()) {
       throw new IllegalStateException("a replica of " + group.name() + " is on no known node");
     }
-    var answers = nodes.stream().map(this::sendBarrier).toList();
-    var all = new ArrayList<Current>();
-    for (int at = 0; at < nodes.size(); at++) {
-      all.add(passed(nodes.get(at), answers.get(at)));
+    var first = nodes.getFirst();
+    var replies =
+        await(first, ListRoutes.BARRIER.askAll(calls, nodes, request(0, Nothing.NOTHING)));
+    var failures = replies.failures();
+    if (!failures.isEmpty()) {
+      throw noAnswer(failures.getFirst().node(), failures.getFirst().failure());
     }
-    return all.getFirst();
+    return new Current(first, replies.values().getFirst());
   }
 
   /** The nodes with a replica, in an order that spreads the callers over them. */
@@ -173,37 +174,25 @@ final class ReplicaCalls {
     return nodes;
   }
 
-  private CompletableFuture<byte[]> sendBarrier(Member node) {
-    return send(node, 0, ListHandler.BARRIER, _ -> {}, BARRIER_TIMEOUT);
+  private <Q> Request<Q> request(long ticket, Q question) {
+    return new Request<>(group.name(), purpose, ticket, question);
   }
 
-  private Current passed(Member node, CompletableFuture<byte[]> answer) {
-    return new Current(node, await(node, answer, DataInput::readLong));
-  }
-
-  private CompletableFuture<byte[]> send(
-      Member node, long ticket, String name, ListCodec.Writing question, Duration timeout) {
-    var body =
-        ListCodec.encode(
-            out -> {
-              new ListHandler.Head(group.name(), purpose, ticket).writeTo(out);
-              question.to(out);
-            });
-    return calls.call(node, ListHandler.PATH + name, body, timeout).toCompletableFuture();
-  }
-
-  private <T> T await(Member node, CompletableFuture<byte[]> answer, ListCodec.Reading<T> reading) {
+  private <T> T await(Member node, CompletableFuture<T> reply) {
     try {
-      return ListCodec.decode(answer.get(), reading);
-    } catch (ExecutionException | IllegalArgumentException failed) {
-      // A malformed answer must not pass for a malformed ID, which a caller may take for no blob.
-      throw new IllegalStateException(
-          "node %s gives no answer about the blobs of %s: %s"
-              .formatted(node.nodeId(), group.name(), Reason.of(failed)),
-          failed);
+      return reply.get();
+    } catch (ExecutionException failed) {
+      throw noAnswer(node, failed);
     } catch (InterruptedException stopping) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted while asking for a list of blobs", stopping);
     }
+  }
+
+  private IllegalStateException noAnswer(Member node, Throwable failure) {
+    return new IllegalStateException(
+        "node %s gives no answer about the blobs of %s: %s"
+            .formatted(node.nodeId(), group.name(), Reason.of(failure)),
+        failure);
   }
 }

@@ -1,0 +1,38 @@
+package coffer.node.peer.route;
+
+import coffer.node.peer.PeerHandler.Call;
+import coffer.node.peer.PeerRefusal;
+import coffer.node.peer.RefusalException;
+import coffer.stage.Reason;
+import java.io.IOException;
+import java.util.function.Function;
+
+/** How a request is written: as the tail of its path, as its body, or as both. */
+public record RequestCodec<Q>(
+    Function<Q, String> tail, Function<Q, byte[]> body, Decoder<Q> decoder) {
+
+  /** A reader of a request. Any exception means that the request is malformed. */
+  @FunctionalInterface
+  public interface Decoder<Q> {
+    Q decode(String tail, byte[] body) throws IOException;
+  }
+
+  public static <Q> RequestCodec<Q> inBody(BodyCodec<Q> codec) {
+    return new RequestCodec<>(_ -> "", codec::encode, (_, body) -> codec.decode(body));
+  }
+
+  public static <Q> RequestCodec<Q> inPath(Function<Q, String> tail, Function<String, Q> parse) {
+    return new RequestCodec<>(tail, _ -> new byte[0], (text, _) -> parse.apply(text));
+  }
+
+  /** Reads a request, or refuses it. The refusal quotes nothing, since a body may hold keys. */
+  Q read(Call call) {
+    try {
+      return decoder.decode(call.tail(), call.body());
+    } catch (RefusalException refused) {
+      throw refused;
+    } catch (IOException | RuntimeException malformed) {
+      throw PeerRefusal.MALFORMED.because("a malformed request: " + Reason.kind(malformed));
+    }
+  }
+}
