@@ -59,7 +59,7 @@ final class ThreadsTest {
           "the parts of one run or transfer, side by side",
           """
           JobRunner batch/Execution batch/Transfers replication/Lane VersionUpload Healing
-          ScrubbedBlobs Rebalancer Discovery GroupHistory checkpoint/Source PackWriter\
+          ScrubbedBlobs Rebalancer Discovery GroupHistory RowSource PackWriter\
           """,
           "one long step that its caller must not wait for, and begins again if it is needed",
           """

@@ -219,10 +219,11 @@ public final class SimulatedPeerPort {
   private static void serve(PeerChannel.Calls calls, Request request, Connection connection)
       throws IOException {
     var head = new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.POST, request.path());
-    boolean streams = Traffic.of(request.path()) == Traffic.CHUNKS;
+    boolean streams = PeerTraffic.of(request.path()) == PeerTraffic.CHUNKS;
     switch (calls.admit(head, request.caller(), InetAddress.getLoopbackAddress())) {
-      case Admission.Turned turned -> refuse(connection, turned.status().code(), turned.message());
-      case Admission.Accepted accepted -> {
+      case CallAdmission.Turned turned ->
+          refuse(connection, turned.status().code(), turned.message());
+      case CallAdmission.Accepted accepted -> {
         int length = request.body().length;
         var body = length == 0 ? request.body() : accepted.array().apply(length);
         System.arraycopy(request.body(), 0, body, 0, length);

@@ -1,6 +1,6 @@
 package coffer.simulation.limit;
 
-import coffer.node.peer.Traffic;
+import coffer.node.peer.PeerTraffic;
 import coffer.node.storage.quarantine.QuarantineList;
 import coffer.simulation.jvm.After;
 import coffer.simulation.jvm.Before;
@@ -75,16 +75,16 @@ public final class LimitPatches {
   }
 
   /** The other kinds of calls may last for minutes, and are few. */
-  @Replace("coffer.node.peer.Traffic#connectionsMax")
-  static Object connections(Traffic traffic) {
+  @Replace("coffer.node.peer.PeerTraffic#connectionsMax")
+  static Object connections(PeerTraffic traffic) {
     return NodeLimits.small(Limit.PEER_CONNECTIONS)
-        .filter(_ -> traffic == Traffic.INDEX || traffic == Traffic.CHUNKS)
+        .filter(_ -> traffic == PeerTraffic.INDEX || traffic == PeerTraffic.CHUNKS)
         .<Object>map(Long::intValue)
         .orElse(Hooks.PROCEED);
   }
 
   /** Only a call that has found no free connection asks for this. */
-  @Before("coffer.node.peer.Traffic#waitingMax")
+  @Before("coffer.node.peer.PeerTraffic#waitingMax")
   static void watchConnections() {
     NodeLimits.reached(Limit.PEER_CONNECTIONS.label());
   }

@@ -8,7 +8,7 @@ import coffer.node.index.call.SpreadReadHandler;
 import coffer.node.index.call.SpreadReads;
 import coffer.node.index.call.UncommittedBlobs;
 import coffer.node.index.checkpoint.Installation;
-import coffer.node.index.checkpoint.Transfers;
+import coffer.node.index.checkpoint.RowTransfers;
 import coffer.node.index.database.IndexRows;
 import coffer.node.index.database.RowScrubber;
 import coffer.node.index.group.IndexGroup;
@@ -46,7 +46,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** The index's side towards other nodes: calls, terms and snapshots. */
+/**
+ * The parts of the index that exist only in a cluster: the calls to other replicas, the transfers
+ * and scrubs of rows, and the keeper of the feature level.
+ */
 final class ClusterCalls {
   private static final Duration SCRUB_PAUSE =
       Duration.ofMillis(Long.getLong("coffer.index.scrub.ms", 600_000));
@@ -56,7 +59,7 @@ final class ClusterCalls {
   private final ReplicatedView view;
   private final PeerCalls calls;
   private final UncommittedBlobs uncommitted = new UncommittedBlobs();
-  private final Transfers transfers;
+  private final RowTransfers transfers;
   private final GroupHistories histories;
   private final List<RowScrubber> scrubbers = new CopyOnWriteArrayList<>();
   private volatile @Nullable IndexClient client;
@@ -84,7 +87,7 @@ final class ClusterCalls {
     view = new ReplicatedView(members, members::chosen, region);
     members.onChange(_ -> view.refresh());
     transfers =
-        new Transfers(
+        new RowTransfers(
             rows, bound::keyring, raft, settings.keptLogBytes(), calls, this::snapshotSources);
     histories =
         new GroupHistories(
@@ -262,7 +265,7 @@ final class ClusterCalls {
 
     own.forEach(
         (group, of) ->
-            scrubbers.add(care(group, Objects.requireNonNull(ownRows.get(group)), of.log())));
+            scrubbers.add(scrubber(group, Objects.requireNonNull(ownRows.get(group)), of.log())));
     own.values().forEach(group -> group.requireOfNewBlobs(this::isRedundant));
     ownRows.forEach((group, rows) -> rows.copyVitalRowsWhile(() -> isOnlyMember(group)));
     histories.onOutvoted(restart);
@@ -305,7 +308,7 @@ final class ClusterCalls {
     return List.copyOf(sources);
   }
 
-  private RowScrubber care(String group, IndexRows rows, ReplicatedLog log) {
+  private RowScrubber scrubber(String group, IndexRows rows, ReplicatedLog log) {
     return new RowScrubber(
         group, rows, log, replica(), transfers.replacements(group), SCRUB_PAUSE, workers);
   }

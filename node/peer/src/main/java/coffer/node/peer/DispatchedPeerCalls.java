@@ -34,8 +34,8 @@ public final class DispatchedPeerCalls implements PeerCalls {
   @Override
   public CompletionStage<byte[]> call(
       Member to, String path, byte[] body, Duration timeout, IntFunction<byte[]> array) {
-    var traffic = Traffic.of(path);
-    if (traffic == Traffic.STATUS || traffic == Traffic.CONTROL) {
+    var traffic = PeerTraffic.of(path);
+    if (traffic == PeerTraffic.STATUS || traffic == PeerTraffic.CONTROL) {
       return calls.call(to, path, body, timeout, array);
     }
     var answer = new CompletableFuture<byte[]>();

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * knows exactly whether a call was sent, never sends one twice, and closes the connection of a call
  * that timed out, so that an unresponsive node blocks nobody.
  *
- * <p>Each kind of {@link Traffic} has its own connections. A node that owes an answer is probed
+ * <p>Each kind of {@link PeerTraffic} has its own connections. A node that owes an answer is probed
  * until it gives one; see {@link Liveness}.
  *
  * <p>It uses sockets, since the client of Pekko HTTP reports neither whether a request was sent nor
@@ -105,7 +105,7 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
       if (Timeline.current() == null) {
         return start(link(to), latest, path, body, timeout, array);
       }
-      return Span.begin(Step.ofPeer(to.nodeId(), Traffic.of(path).label()))
+      return Span.begin(Step.ofPeer(to.nodeId(), PeerTraffic.of(path).label()))
           .watch(start(link(to), latest, path, body, timeout, array));
     };
   }
@@ -121,7 +121,7 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
       Duration timeout,
       IntFunction<byte[]> array) {
     var answer = new CompletableFuture<byte[]>();
-    var traffic = Traffic.of(path);
+    var traffic = PeerTraffic.of(path);
     var exchange = exchange(link, traffic, timeout);
     var before = latest.getAndSet(exchange);
     long begun = System.nanoTime();
@@ -143,7 +143,7 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
             answer.completeExceptionally(failed);
           }
         };
-    if (traffic == Traffic.STATUS) {
+    if (traffic == PeerTraffic.STATUS) {
       statusThreads.execute(calling);
     } else {
       Thread.ofVirtual().name("peer-call").start(calling);
@@ -162,7 +162,7 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
     if (!gate.admitsCallTo(to.nodeId(), path)) {
       throw notAdmitted(to);
     }
-    var exchange = exchange(link(to), Traffic.STREAMS, timeout);
+    var exchange = exchange(link(to), PeerTraffic.STREAMS, timeout);
     var begun = new CompletableFuture<Void>();
     Timeouts.SHARED.unless(begun, timeout.toNanos(), exchange::expire);
     try {
@@ -184,11 +184,11 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
     return links.computeIfAbsent(address(to), _ -> new PeerLink(to)).wanted();
   }
 
-  private PeerExchange exchange(PeerLink link, Traffic traffic, Duration timeout) {
+  private PeerExchange exchange(PeerLink link, PeerTraffic traffic, Duration timeout) {
     // A node that has died breaks its connections, and refuses the probe.
     Runnable broken =
         () -> {
-          if (traffic != Traffic.STATUS && !link.pool(Traffic.STATUS).busy()) {
+          if (traffic != PeerTraffic.STATUS && !link.pool(PeerTraffic.STATUS).busy()) {
             probe(link);
           }
         };
@@ -197,7 +197,7 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
 
   /** Its exchange tells the link of the outcome. */
   private void probe(PeerLink link) {
-    if (link.pool(Traffic.STATUS).handshakes() < PROBE_HANDSHAKES_MAX) {
+    if (link.pool(PeerTraffic.STATUS).handshakes() < PROBE_HANDSHAKES_MAX) {
       var _ =
           start(
               link,

@@ -1,7 +1,7 @@
 package coffer.node.peer;
 
-import coffer.node.peer.Admission.Accepted;
-import coffer.node.peer.Admission.Turned;
+import coffer.node.peer.CallAdmission.Accepted;
+import coffer.node.peer.CallAdmission.Turned;
 import coffer.node.peer.PeerHandler.Answer;
 import coffer.stage.Reason;
 import coffer.stage.RequestScope;
@@ -36,7 +36,7 @@ final class IncomingStream {
 
   private final DetachableChannel connection;
   private final PeerChannel.Calls calls;
-  private final BiFunction<HttpRequest, Long, Admission> admission;
+  private final BiFunction<HttpRequest, Long, CallAdmission> admission;
   private final Duration waitMax;
 
   private volatile long since = System.nanoTime();
@@ -49,7 +49,7 @@ final class IncomingStream {
   IncomingStream(
       DetachableChannel connection,
       PeerChannel.Calls calls,
-      BiFunction<HttpRequest, Long, Admission> admission,
+      BiFunction<HttpRequest, Long, CallAdmission> admission,
       Duration waitMax) {
     this.connection = connection;
     this.calls = calls;
@@ -95,7 +95,7 @@ final class IncomingStream {
     long length = head.length();
     if (words.length != 3
         || !words[0].equals("POST")
-        || Traffic.of(words[1]) != Traffic.CHUNKS
+        || PeerTraffic.of(words[1]) != PeerTraffic.CHUNKS
         || length < 0
         || length > PeerCalls.BODY_BYTES_MAX) {
       throw new IOException("not a call of a stream");
@@ -109,7 +109,7 @@ final class IncomingStream {
       case Accepted taken -> {
         var timed = TimingHeaders.scope(head.fields().get(TimingHeaders.ASK));
         var body = readBody(tls, taken, (int) length);
-        answer(tls, taken, calls.handle(taken, Traffic.CHUNKS, body, timed), timed);
+        answer(tls, taken, calls.handle(taken, PeerTraffic.CHUNKS, body, timed), timed);
       }
     }
   }
@@ -118,7 +118,7 @@ final class IncomingStream {
     try {
       return tls.readFully(call.array().apply(length));
     } catch (IOException | RuntimeException failed) {
-      calls.release(Traffic.CHUNKS, length);
+      calls.release(PeerTraffic.CHUNKS, length);
       throw failed;
     }
   }
@@ -141,7 +141,7 @@ final class IncomingStream {
   }
 
   /** It is left to the caller to close the connection, since further calls may be on their way. */
-  private String fields(Admission call, @Nullable RequestScope timed) {
+  private String fields(CallAdmission call, @Nullable RequestScope timed) {
     var fields = call.lasting() && !draining ? HEADER_LINE : "Connection: close\r\n";
     var timeline = timed == null ? null : timed.timeline();
     return timeline == null

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * a timeout, and fail just as another node's would. So a caller needs no branch for itself.
  */
 public final class LoopbackCalls implements PeerCalls {
-  private final Caller caller;
+  private final PeerCaller caller;
   private final Map<PeerPath, PeerHandler> handlers = new EnumMap<>(PeerPath.class);
 
   private final PeerCalls others;
@@ -27,7 +27,7 @@ public final class LoopbackCalls implements PeerCalls {
    * @param own this node's side of all paths that are called through this
    */
   public LoopbackCalls(Member self, List<Responder> own, PeerCalls others) {
-    caller = Caller.of(self);
+    caller = PeerCaller.of(self);
     this.others = others;
     own.forEach(responder -> handlers.put(responder.path(), responder.handler()));
   }

@@ -31,7 +31,7 @@ final class PeerAnswers {
   }
 
   /** For a call that was not carried out. */
-  static FullHttpResponse refused(Admission.Turned away) {
+  static FullHttpResponse refused(CallAdmission.Turned away) {
     var answer = of(away.status(), reason(away.message()));
     answer.headers().set(AnswerHead.REFUSED, "1");
     return answer;

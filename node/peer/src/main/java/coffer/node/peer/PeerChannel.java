@@ -1,7 +1,7 @@
 package coffer.node.peer;
 
-import coffer.node.peer.Admission.Accepted;
-import coffer.node.peer.Admission.Turned;
+import coffer.node.peer.CallAdmission.Accepted;
+import coffer.node.peer.CallAdmission.Turned;
 import coffer.node.peer.PeerHandler.Answer;
 import coffer.node.peer.PeerHandler.BodyWriter;
 import coffer.node.peer.tls.NodeName;
@@ -55,19 +55,19 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
     /**
      * @param caller the node that the certificate names; empty without a certificate
      */
-    Admission admit(HttpRequest head, Optional<NodeName> caller, InetAddress from);
+    CallAdmission admit(HttpRequest head, Optional<NodeName> caller, InetAddress from);
 
     /** Whether the node would still be admitted to this path. */
     boolean mayCall(NodeName caller, String path);
 
     /** Reserves memory for a body, to be returned by {@link #release}; false when there is none. */
-    boolean reserve(Traffic traffic, long bytes);
+    boolean reserve(PeerTraffic traffic, long bytes);
 
-    void release(Traffic traffic, long bytes);
+    void release(PeerTraffic traffic, long bytes);
 
     /** Hands a body to its handler, and releases its memory with the answer. */
     default CompletionStage<Answer> handle(
-        Accepted call, Traffic traffic, byte[] body, @Nullable RequestScope timed) {
+        Accepted call, PeerTraffic traffic, byte[] body, @Nullable RequestScope timed) {
       CompletionStage<Answer> stage;
       try {
         stage = Timeline.within(timed, () -> call.handling().of(body));
@@ -78,7 +78,7 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     /** The loops to which a connection moves after such a call; empty if it stays. */
-    Optional<EventLoopGroup> loopsFor(Traffic traffic);
+    Optional<EventLoopGroup> loopsFor(PeerTraffic traffic);
   }
 
   private enum State {
@@ -108,9 +108,9 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
   private @Nullable IncomingStream stream;
 
   // State of the current call.
-  private Admission admission = new Turned(HttpResponseStatus.BAD_REQUEST, "", false);
+  private CallAdmission admission = new Turned(HttpResponseStatus.BAD_REQUEST, "", false);
   private String path = "";
-  private Traffic traffic = Traffic.BACKGROUND;
+  private PeerTraffic traffic = PeerTraffic.BACKGROUND;
   private byte[] body = NO_BYTES;
   private int filled;
   private boolean asksForStream;
@@ -180,8 +180,8 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
     }
     since = System.nanoTime();
     path = head.uri();
-    traffic = Traffic.of(path);
-    asksForStream = traffic == Traffic.CHUNKS && head.headers().contains(IncomingStream.HEADER);
+    traffic = PeerTraffic.of(path);
+    asksForStream = traffic == PeerTraffic.CHUNKS && head.headers().contains(IncomingStream.HEADER);
     timed = TimingHeaders.scope(head.headers().get(TimingHeaders.ASK));
     long length =
         HttpUtil.isTransferEncodingChunked(head) ? -1 : HttpUtil.getContentLength(head, 0L);
@@ -199,7 +199,7 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
     state = State.READING;
   }
 
-  private Admission admitted(ChannelHandlerContext context, HttpRequest head, long length) {
+  private CallAdmission admitted(ChannelHandlerContext context, HttpRequest head, long length) {
     if (!head.protocolVersion().equals(HttpVersion.HTTP_1_1)
         && !head.protocolVersion().equals(HttpVersion.HTTP_1_0)) {
       return new Turned(HttpResponseStatus.HTTP_VERSION_NOT_SUPPORTED, "", false);

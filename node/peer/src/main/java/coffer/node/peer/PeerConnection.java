@@ -47,7 +47,7 @@ final class PeerConnection {
    *
    * @throws PeerException when the server is another node than {@code to}
    */
-  void connect(NodeTls tls, Member to, Traffic traffic, int timeoutMillis) throws IOException {
+  void connect(NodeTls tls, Member to, PeerTraffic traffic, int timeoutMillis) throws IOException {
     channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
     var address = new InetSocketAddress(to.host(), to.port());
     if (address.isUnresolved()) {
@@ -56,7 +56,7 @@ final class PeerConnection {
     channel.socket().connect(address, timeoutMillis);
     var context = tls.context();
     current = () -> tls.context().equals(context);
-    boolean natively = traffic == Traffic.CHUNKS && NativeEngine.isLoaded();
+    boolean natively = traffic == PeerTraffic.CHUNKS && NativeEngine.isLoaded();
     var engine =
         new RevocableEngine(
             natively ? nativeEngine(tls, to) : jdkEngine(context, to), tls::trustIn);
@@ -128,7 +128,7 @@ final class PeerConnection {
     return secured;
   }
 
-  /** Limits each wait for data; 0 for no limit. Not for {@link Traffic#CHUNKS}. */
+  /** Limits each wait for data; 0 for no limit. Not for {@link PeerTraffic#CHUNKS}. */
   void waitAtMost(int millis) throws IOException {
     channel.socket().setSoTimeout(millis);
   }

@@ -38,7 +38,7 @@ final class PeerExchange {
   private static final Duration HANDSHAKE_MAX = Duration.ofSeconds(15);
 
   private final NodeTls tls;
-  private final Traffic traffic;
+  private final PeerTraffic traffic;
   private final PeerPool pool;
   private final Member to;
   private final Liveness liveness;
@@ -66,7 +66,7 @@ final class PeerExchange {
    * @param broken runs if the connection fails, for another reason than time
    * @param deadline by {@link System#nanoTime}
    */
-  PeerExchange(NodeTls tls, PeerLink link, Traffic traffic, Runnable broken, long deadline) {
+  PeerExchange(NodeTls tls, PeerLink link, PeerTraffic traffic, Runnable broken, long deadline) {
     this.tls = tls;
     this.traffic = traffic;
     this.pool = link.pool(traffic);
@@ -177,7 +177,7 @@ final class PeerExchange {
       proceed();
       sent = true;
     }
-    var stream = traffic == Traffic.CHUNKS ? IncomingStream.HEADER_LINE : "";
+    var stream = traffic == PeerTraffic.CHUNKS ? IncomingStream.HEADER_LINE : "";
     on.send(method, to, path, TimingHeaders.ask(timed) + stream, body);
     written.complete(null);
   }
@@ -193,7 +193,7 @@ final class PeerExchange {
     boolean timedOut = false;
     try {
       // The caller of a stream waits on this thread.
-      use(unconnected, traffic != Traffic.STREAMS);
+      use(unconnected, traffic != PeerTraffic.STREAMS);
       Timeouts.SHARED.unless(ended, HANDSHAKE_MAX.toNanos(), unconnected::abort);
       unconnected.connect(tls, to, traffic, CONNECT_MILLIS_MAX);
     } catch (SocketTimeoutException unreached) {
@@ -258,6 +258,7 @@ final class PeerExchange {
   private PeerException failed(Exception cause) {
     boolean mayHaveArrived;
     boolean late;
+    boolean aborted;
     synchronized (this) {
       if (over) {
         // The answer has arrived, and the connection was returned.
@@ -265,7 +266,8 @@ final class PeerExchange {
       }
       over = true;
       abort();
-      late = expired || cause instanceof SocketTimeoutException;
+      aborted = expired;
+      late = aborted || cause instanceof SocketTimeoutException;
       mayHaveArrived = sent && !(cause instanceof SSLHandshakeException);
     }
     if (entered && !hasPassedOn()) {
@@ -277,7 +279,7 @@ final class PeerExchange {
     if (cause instanceof PeerException known) {
       return known;
     }
-    if (late && cause instanceof SSLException) {
+    if (aborted || (late && cause instanceof SSLException)) {
       return late(mayHaveArrived);
     }
     return mayHaveArrived ? unknown(cause) : new PeerException.Unreached(describe(cause));

@@ -16,7 +16,7 @@ public interface PeerHandler {
    *
    * @param tail what follows the {@link PeerPath}
    */
-  record Call(Caller caller, String tail, byte[] body) {}
+  record Call(PeerCaller caller, String tail, byte[] body) {}
 
   /** The answer to a call. */
   sealed interface Answer {

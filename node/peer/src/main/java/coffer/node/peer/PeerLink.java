@@ -21,9 +21,10 @@ final class PeerLink {
 
   private final Member to;
   private final Liveness liveness = new Liveness();
-  private final List<PeerPool> pools = Arrays.stream(Traffic.values()).map(PeerPool::new).toList();
-  private final Map<Traffic, CallTimes> times =
-      Stream.of(Traffic.STATUS, Traffic.INDEX, Traffic.CHUNKS)
+  private final List<PeerPool> pools =
+      Arrays.stream(PeerTraffic.values()).map(PeerPool::new).toList();
+  private final Map<PeerTraffic, CallTimes> times =
+      Stream.of(PeerTraffic.STATUS, PeerTraffic.INDEX, PeerTraffic.CHUNKS)
           .collect(
               Collectors.toUnmodifiableMap(kind -> kind, _ -> new CallTimes(System::nanoTime)));
   private volatile boolean wanted = true;
@@ -41,17 +42,17 @@ final class PeerLink {
     return to;
   }
 
-  PeerPool pool(Traffic traffic) {
+  PeerPool pool(PeerTraffic traffic) {
     return pools.get(traffic.ordinal());
   }
 
   /** The latency of the kinds of calls that should be answered at once. */
-  Map<Traffic, CallTimes> times() {
+  Map<PeerTraffic, CallTimes> times() {
     return times;
   }
 
   /** Counts a call that the node has answered, or has left without an answer. */
-  void ended(Traffic traffic, long begun) {
+  void ended(PeerTraffic traffic, long begun) {
     var kind = times.get(traffic);
     if (kind != null) {
       kind.ended(begun);
@@ -75,7 +76,7 @@ final class PeerLink {
     unwanted = wanted ? Duration.ZERO : unwanted.plus(awake);
     wanted = false;
     // A stream is in progress for as long as its reader likes.
-    boolean busy = isBusyApartFrom(Traffic.STREAMS);
+    boolean busy = isBusyApartFrom(PeerTraffic.STREAMS);
     boolean probe = liveness.tick(awake, busy);
     boolean stale = liveness.silence().compareTo(CONNECTIONS_STALE) >= 0;
     unswept = unswept.plus(awake);
@@ -89,10 +90,10 @@ final class PeerLink {
   }
 
   boolean abandoned() {
-    return unwanted.compareTo(UNWANTED_MAX) >= 0 && !isBusyApartFrom(Traffic.STATUS);
+    return unwanted.compareTo(UNWANTED_MAX) >= 0 && !isBusyApartFrom(PeerTraffic.STATUS);
   }
 
-  private boolean isBusyApartFrom(Traffic kind) {
+  private boolean isBusyApartFrom(PeerTraffic kind) {
     for (int at = 0; at < pools.size(); at++) {
       if (at != kind.ordinal() && pools.get(at).busy()) {
         return true;

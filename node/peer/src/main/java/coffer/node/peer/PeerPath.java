@@ -10,31 +10,31 @@ import java.util.Optional;
  */
 public enum PeerPath {
   // The calls that clients wait for come first, so that they are found first.
-  CHUNKS("/chunks/", Traffic.CHUNKS),
+  CHUNKS("/chunks/", PeerTraffic.CHUNKS),
   /** Its handler accepts nothing from a node that has not joined but that node's announcement. */
-  REGION_INDEX("/index/region", Traffic.INDEX, Access.JOINING),
-  FOLLOWER_READ("/index/objects/read", Traffic.INDEX),
-  INDEX("/index/", Traffic.INDEX),
-  TERM("/term/", Traffic.CONTROL),
-  ISSUE_SESSION("/sessions/issue", Traffic.SESSIONS),
-  READ_SESSIONS("/sessions/read", Traffic.SESSIONS),
-  DOUBT_SESSION("/sessions/doubt", Traffic.SESSIONS),
-  OBEYS_REVOCATION("/sessions/obeys", Traffic.SESSIONS),
-  RECEIVE_MESSAGES("/queues/receive", Traffic.QUEUES),
-  EXTEND_MESSAGES("/queues/extend", Traffic.QUEUES),
-  DELETE_MESSAGES("/queues/delete", Traffic.QUEUES),
-  PURGE_QUEUE("/queues/purge", Traffic.QUEUES),
-  COUNT_MESSAGES("/queues/count", Traffic.QUEUES),
+  REGION_INDEX("/index/region", PeerTraffic.INDEX, Access.JOINING),
+  FOLLOWER_READ("/index/objects/read", PeerTraffic.INDEX),
+  INDEX("/index/", PeerTraffic.INDEX),
+  TERM("/term/", PeerTraffic.CONTROL),
+  ISSUE_SESSION("/sessions/issue", PeerTraffic.SESSIONS),
+  READ_SESSIONS("/sessions/read", PeerTraffic.SESSIONS),
+  DOUBT_SESSION("/sessions/doubt", PeerTraffic.SESSIONS),
+  OBEYS_REVOCATION("/sessions/obeys", PeerTraffic.SESSIONS),
+  RECEIVE_MESSAGES("/queues/receive", PeerTraffic.QUEUES),
+  EXTEND_MESSAGES("/queues/extend", PeerTraffic.QUEUES),
+  DELETE_MESSAGES("/queues/delete", PeerTraffic.QUEUES),
+  PURGE_QUEUE("/queues/purge", PeerTraffic.QUEUES),
+  COUNT_MESSAGES("/queues/count", PeerTraffic.QUEUES),
 
   // Health.
-  PING("/ping", Traffic.STATUS, Access.JOINING),
-  STATUS("/status", Traffic.STATUS),
-  STATUS_AFTER_PROBES("/status?probe", Traffic.STATUS),
-  STATUS_EDITION("/status?", Traffic.STATUS),
-  LOAD("/pace/load", Traffic.CONTROL),
-  PACE("/pace/limits", Traffic.CONTROL),
-  CAPACITY("/layout/capacity", Traffic.CONTROL),
-  STORED_BYTES("/layout/stored/", Traffic.CONTROL),
+  PING("/ping", PeerTraffic.STATUS, Access.JOINING),
+  STATUS("/status", PeerTraffic.STATUS),
+  STATUS_AFTER_PROBES("/status?probe", PeerTraffic.STATUS),
+  STATUS_EDITION("/status?", PeerTraffic.STATUS),
+  LOAD("/pace/load", PeerTraffic.CONTROL),
+  PACE("/pace/limits", PeerTraffic.CONTROL),
+  CAPACITY("/layout/capacity", PeerTraffic.CONTROL),
+  STORED_BYTES("/layout/stored/", PeerTraffic.CONTROL),
   KNOWN_PIECES("/copies/known"),
   READABLE_PIECES("/copies/readable"),
   COMPARE_SHARE("/copies/share"),
@@ -43,25 +43,25 @@ public enum PeerPath {
   CHECK("/check/"),
 
   // Membership.
-  JOIN("/join", Traffic.BACKGROUND, Access.ANYONE),
-  SETTINGS("/settings", Traffic.BACKGROUND, Access.JOINING),
-  GREET("/greet", Traffic.CONTROL, Access.ANY_RELEASE),
-  LEVEL("/features/level", Traffic.CONTROL, Access.ANY_RELEASE),
+  JOIN("/join", PeerTraffic.BACKGROUND, Access.ANYONE),
+  SETTINGS("/settings", PeerTraffic.BACKGROUND, Access.JOINING),
+  GREET("/greet", PeerTraffic.CONTROL, Access.ANY_RELEASE),
+  LEVEL("/features/level", PeerTraffic.CONTROL, Access.ANY_RELEASE),
   /** Only release 0.5.0 calls it. */
-  FEATURE("/features/", Traffic.CONTROL),
-  ZONE("/zone", Traffic.CONTROL),
+  FEATURE("/features/", PeerTraffic.CONTROL),
+  ZONE("/zone", PeerTraffic.CONTROL),
   FOLDER_IS_COPY("/copied/"),
-  FENCED("/fenced", Traffic.CONTROL, Access.ANY_RELEASE),
-  KEY_WITNESS("/fenced/key", Traffic.CONTROL, Access.ANYONE),
-  RECOVERY_HOLDINGS("/recover/holdings", Traffic.CONTROL),
-  RECOVERY_LOSS("/recover/loss", Traffic.CONTROL),
-  RECOVERY_FENCE("/recover/fence", Traffic.CONTROL),
-  RECOVERY_FORM("/recover/form", Traffic.CONTROL),
-  ROOT_KEY("/root-key", Traffic.CONTROL, Access.JOINING),
-  AUTHORITY("/authority", Traffic.CONTROL),
+  FENCED("/fenced", PeerTraffic.CONTROL, Access.ANY_RELEASE),
+  KEY_WITNESS("/fenced/key", PeerTraffic.CONTROL, Access.ANYONE),
+  RECOVERY_HOLDINGS("/recover/holdings", PeerTraffic.CONTROL),
+  RECOVERY_LOSS("/recover/loss", PeerTraffic.CONTROL),
+  RECOVERY_FENCE("/recover/fence", PeerTraffic.CONTROL),
+  RECOVERY_FORM("/recover/form", PeerTraffic.CONTROL),
+  ROOT_KEY("/root-key", PeerTraffic.CONTROL, Access.JOINING),
+  AUTHORITY("/authority", PeerTraffic.CONTROL),
 
   // Replicas of the index.
-  HISTORY("/history/", Traffic.CONTROL),
+  HISTORY("/history/", PeerTraffic.CONTROL),
   CHECKPOINT("/snapshot/v2/"),
   SNAPSHOT("/snapshot/"),
 
@@ -100,19 +100,19 @@ public enum PeerPath {
   private static final List<PeerPath> ALL = List.of(values());
 
   private final String text;
-  private final Traffic traffic;
+  private final PeerTraffic traffic;
   private final Access access;
   private final boolean hasTail;
 
   PeerPath(String text) {
-    this(text, Traffic.BACKGROUND);
+    this(text, PeerTraffic.BACKGROUND);
   }
 
-  PeerPath(String text, Traffic traffic) {
+  PeerPath(String text, PeerTraffic traffic) {
     this(text, traffic, Access.MEMBERS);
   }
 
-  PeerPath(String text, Traffic traffic, Access access) {
+  PeerPath(String text, PeerTraffic traffic, Access access) {
     this.text = text;
     this.traffic = traffic;
     this.access = access;
@@ -134,7 +134,7 @@ public enum PeerPath {
     return text;
   }
 
-  Traffic traffic() {
+  PeerTraffic traffic() {
     return traffic;
   }
 

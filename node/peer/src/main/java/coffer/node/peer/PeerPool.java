@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The pool of connections to one node for one kind of {@link Traffic}, with a limited number of
+ * The pool of connections to one node for one kind of {@link PeerTraffic}, with a limited number of
  * handshakes and waiting callers. Safe for use by several threads.
  */
 final class PeerPool {
@@ -24,7 +24,7 @@ final class PeerPool {
    */
   private static final long BYTES_MAX = 128L << 30;
 
-  private final Traffic traffic;
+  private final PeerTraffic traffic;
   private final ConcurrentLinkedDeque<PeerConnection> idle = new ConcurrentLinkedDeque<>();
   private final Semaphore places;
   private final AtomicInteger waiting = new AtomicInteger();
@@ -34,7 +34,7 @@ final class PeerPool {
   private int handshakes;
   private long unreached;
 
-  PeerPool(Traffic traffic) {
+  PeerPool(PeerTraffic traffic) {
     this.traffic = traffic;
     places = new Semaphore(traffic.connectionsMax());
   }

@@ -1,7 +1,7 @@
 package coffer.node.peer;
 
-import coffer.node.peer.Admission.Accepted;
-import coffer.node.peer.Admission.Turned;
+import coffer.node.peer.CallAdmission.Accepted;
+import coffer.node.peer.CallAdmission.Turned;
 import coffer.node.peer.PeerHandler.Answer;
 import coffer.node.peer.tls.NativeEngine;
 import coffer.node.peer.tls.NodeName;
@@ -128,19 +128,19 @@ public final class PeerServer implements AutoCloseable {
 
   private final class Arriving implements PeerChannel.Calls {
     @Override
-    public Admission admit(HttpRequest head, Optional<NodeName> caller, InetAddress from) {
+    public CallAdmission admit(HttpRequest head, Optional<NodeName> caller, InetAddress from) {
       var target = head.uri();
       var path = PeerPath.of(target);
       if (path.isPresent() && path.get().access() == PeerPath.Access.ANYONE) {
         return head.method().equals(HttpMethod.POST)
-            ? accept(path.get(), target, new Caller("", "", from), STRANGER_BYTES_MAX, false)
+            ? accept(path.get(), target, new PeerCaller("", "", from), STRANGER_BYTES_MAX, false)
             : new Turned(HttpResponseStatus.METHOD_NOT_ALLOWED, "", false);
       }
       var known = caller.filter(name -> name.cluster().equals(tls.name().cluster()));
       if (known.isEmpty()) {
         return new Turned(PeerRefusal.FORBIDDEN, "", false);
       }
-      var node = new Caller(known.get().node(), known.get().zone(), from);
+      var node = new PeerCaller(known.get().node(), known.get().zone(), from);
       if (gate.fenced().test(node.node())) {
         return new Turned(PeerRefusal.FENCED, "", true);
       }
@@ -154,8 +154,8 @@ public final class PeerServer implements AutoCloseable {
           : new Turned(PeerRefusal.UNKNOWN_PATH, "", true);
     }
 
-    private Admission accept(
-        PeerPath path, String target, Caller caller, int bytesMax, boolean lasting) {
+    private CallAdmission accept(
+        PeerPath path, String target, PeerCaller caller, int bytesMax, boolean lasting) {
       var handler = handlers.get(path);
       if (handler == null) {
         return new Turned(PeerRefusal.STARTING, "", lasting);
@@ -176,12 +176,12 @@ public final class PeerServer implements AutoCloseable {
 
     private boolean isKept(PeerPath path) {
       return connections.size() <= PeerChannelInitializer.CONNECTIONS_KEPT_MAX
-          || path.traffic() == Traffic.STATUS
-          || path.traffic() == Traffic.CONTROL;
+          || path.traffic() == PeerTraffic.STATUS
+          || path.traffic() == PeerTraffic.CONTROL;
     }
 
     @Override
-    public boolean reserve(Traffic traffic, long bytes) {
+    public boolean reserve(PeerTraffic traffic, long bytes) {
       if (bytes > 0 && bodies(traffic).addAndGet(bytes) > BODIES_BYTES_MAX) {
         release(traffic, bytes);
         return false;
@@ -190,16 +190,16 @@ public final class PeerServer implements AutoCloseable {
     }
 
     @Override
-    public void release(Traffic traffic, long bytes) {
+    public void release(PeerTraffic traffic, long bytes) {
       bodies(traffic).addAndGet(-bytes);
     }
 
-    private AtomicLong bodies(Traffic traffic) {
-      return traffic == Traffic.CHUNKS ? chunkBodies : otherBodies;
+    private AtomicLong bodies(PeerTraffic traffic) {
+      return traffic == PeerTraffic.CHUNKS ? chunkBodies : otherBodies;
     }
 
     @Override
-    public Optional<EventLoopGroup> loopsFor(Traffic traffic) {
+    public Optional<EventLoopGroup> loopsFor(PeerTraffic traffic) {
       return threads.reservedFor(traffic);
     }
   }

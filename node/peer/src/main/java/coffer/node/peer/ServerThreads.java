@@ -29,7 +29,7 @@ final class ServerThreads {
   }
 
   /** Empty for the kinds that stay on the common loops. */
-  Optional<EventLoopGroup> reservedFor(Traffic traffic) {
+  Optional<EventLoopGroup> reservedFor(PeerTraffic traffic) {
     return switch (traffic) {
       case STATUS -> Optional.of(status);
       case CONTROL, INDEX, SESSIONS -> Optional.of(index);

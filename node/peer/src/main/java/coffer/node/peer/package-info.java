@@ -28,8 +28,8 @@
  *       RevocableTls}, C5e). The newest known roster decides who is a member ({@link Rosters}).
  *       Only the few paths that a node needs to join are open to others ({@link PeerPath}). A
  *       member whose release is too old is refused in the same way.
- *   <li>Each kind of {@link Traffic} has its own connections, so status and index calls never wait
- *       for those of chunks (G5b).
+ *   <li>Each kind of {@link PeerTraffic} has its own connections, so status and index calls never
+ *       wait for those of chunks (G5b).
  *   <li>A late call does not make a node count as down. It counts as silent only when it has
  *       answered nothing for two seconds, not even probes, and pauses of this node do not count
  *       ({@code Liveness}, G5b).

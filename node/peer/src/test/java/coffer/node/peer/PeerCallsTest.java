@@ -251,7 +251,7 @@ final class PeerCallsTest {
       for (int round = 0; round < 40 && answered == 0; round++) {
         answered =
             Stream.generate(() -> one.calls().call(starved, "/chunks/", new byte[1], SHORT))
-                .limit(Traffic.CHUNKS.connectionsMax())
+                .limit(PeerTraffic.CHUNKS.connectionsMax())
                 .toList()
                 .stream()
                 .filter(
@@ -272,7 +272,7 @@ final class PeerCallsTest {
 
   @Test
   void noKindOfCallWaitsForChunks() throws InterruptedException {
-    var received = new CountDownLatch(Traffic.CHUNKS.connectionsMax());
+    var received = new CountDownLatch(PeerTraffic.CHUNKS.connectionsMax());
     var end = new CompletableFuture<Answer>();
     two.serve(
         PeerPath.CHUNKS,
@@ -282,7 +282,7 @@ final class PeerCallsTest {
         });
     var held =
         Stream.generate(() -> one.calls().call(two.member(), "/chunks/", new byte[1], LONG))
-            .limit(2L * Traffic.CHUNKS.connectionsMax())
+            .limit(2L * PeerTraffic.CHUNKS.connectionsMax())
             .toList();
     assertTrue(received.await(LONG.toSeconds(), TimeUnit.SECONDS));
     for (var path : List.of("/status", "/greet", "/index/region", "/copies/share")) {
@@ -326,7 +326,7 @@ final class PeerCallsTest {
       int before = relay.connections();
       connectAll(member);
       // One replaces that of the late call; probes may have opened some.
-      assertTrue(relay.connections() - before <= 1 + Traffic.STATUS.connectionsMax());
+      assertTrue(relay.connections() - before <= 1 + PeerTraffic.STATUS.connectionsMax());
     }
   }
 
@@ -342,7 +342,7 @@ final class PeerCallsTest {
     for (int round = 0; round < 2; round++) {
       connectAll(two.member());
       var late = new ArrayList<CompletableFuture<byte[]>>();
-      for (int count = 0; count < Traffic.BACKGROUND.connectionsMax(); count++) {
+      for (int count = 0; count < PeerTraffic.BACKGROUND.connectionsMax(); count++) {
         late.add(
             one.calls()
                 .call(two.member(), OTHER, new byte[10], Duration.ofSeconds(1))
@@ -352,7 +352,7 @@ final class PeerCallsTest {
         assertEquals(PeerException.Unanswered.class, kindOf(call));
       }
     }
-    assertEquals(2 * Traffic.BACKGROUND.connectionsMax(), calls.get());
+    assertEquals(2 * PeerTraffic.BACKGROUND.connectionsMax(), calls.get());
     assertTrue(one.calls().reachable(two.member()), "it answers probes");
     assertArrayEquals(new byte[5], call(ECHO, new byte[5], LONG));
   }
@@ -364,20 +364,20 @@ final class PeerCallsTest {
     two.serve(
         PeerPath.ADMIN,
         call -> {
-          if (arrived.incrementAndGet() == Traffic.BACKGROUND.connectionsMax()) {
+          if (arrived.incrementAndGet() == PeerTraffic.BACKGROUND.connectionsMax()) {
             all.complete(new Answer.Whole(new byte[0]));
           }
           return all;
         });
     Stream.generate(() -> one.calls().call(to, PeerPath.ADMIN.text(), new byte[0], LONG))
-        .limit(Traffic.BACKGROUND.connectionsMax())
+        .limit(PeerTraffic.BACKGROUND.connectionsMax())
         .toList()
         .forEach(call -> call.toCompletableFuture().join());
   }
 
   @Test
   void waitingCallsAreLimited() throws InterruptedException {
-    var received = new CountDownLatch(Traffic.BACKGROUND.connectionsMax());
+    var received = new CountDownLatch(PeerTraffic.BACKGROUND.connectionsMax());
     var end = new CompletableFuture<Answer>();
     two.serve(
         PeerPath.BACKUP,
@@ -386,13 +386,13 @@ final class PeerCallsTest {
           return end;
         });
     var held = new ArrayList<CompletableFuture<byte[]>>();
-    for (int count = 0; count < Traffic.BACKGROUND.connectionsMax(); count++) {
+    for (int count = 0; count < PeerTraffic.BACKGROUND.connectionsMax(); count++) {
       held.add(one.calls().call(two.member(), OTHER, new byte[0], LONG).toCompletableFuture());
     }
     assertTrue(received.await(LONG.toSeconds(), TimeUnit.SECONDS));
     // These time out while all others still occupy their connections.
     var waiting = new ArrayList<CompletableFuture<byte[]>>();
-    for (int count = 0; count < Traffic.BACKGROUND.waitingMax() + 100; count++) {
+    for (int count = 0; count < PeerTraffic.BACKGROUND.waitingMax() + 100; count++) {
       waiting.add(
           one.calls()
               .call(two.member(), OTHER, new byte[0], Duration.ofMillis(500))
@@ -475,6 +475,15 @@ final class PeerCallsTest {
   }
 
   @Test
+  void streamThatDoesNotBeginIsReportedAsLate() {
+    two.serve(PeerPath.BACKUP, _ -> new CompletableFuture<>());
+    var failed =
+        assertThrows(
+            PeerException.class, () -> one.calls().open(two.member(), OTHER, new byte[0], SHORT));
+    assertEquals("node n2 did not answer in time", failed.getMessage());
+  }
+
+  @Test
   void rejectedStreamHasReason() {
     two.serve(PeerPath.BACKUP, call -> refuse(PeerRefusal.NOT_FOUND, "no such run"));
     var refused =
@@ -496,7 +505,7 @@ final class PeerCallsTest {
                         body.write(new byte[10_000]);
                       }
                     })));
-    for (int count = 0; count < 2 * Traffic.STREAMS.connectionsMax(); count++) {
+    for (int count = 0; count < 2 * PeerTraffic.STREAMS.connectionsMax(); count++) {
       try (var answer = one.calls().open(two.member(), OTHER, new byte[0], LONG)) {
         assertEquals(5_000, answer.readNBytes(5_000).length);
       }

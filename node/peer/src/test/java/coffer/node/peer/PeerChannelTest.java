@@ -23,8 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PeerChannelTest {
   private static final class WithoutMemory implements PeerChannel.Calls {
     @Override
-    public Admission admit(HttpRequest head, Optional<NodeName> caller, InetAddress from) {
-      return new Admission.Accepted(_ -> fail("handled"), byte[]::new, _ -> {}, 100, true);
+    public CallAdmission admit(HttpRequest head, Optional<NodeName> caller, InetAddress from) {
+      return new CallAdmission.Accepted(_ -> fail("handled"), byte[]::new, _ -> {}, 100, true);
     }
 
     @Override
@@ -33,17 +33,17 @@ class PeerChannelTest {
     }
 
     @Override
-    public boolean reserve(Traffic traffic, long bytes) {
+    public boolean reserve(PeerTraffic traffic, long bytes) {
       return false;
     }
 
     @Override
-    public void release(Traffic traffic, long bytes) {
+    public void release(PeerTraffic traffic, long bytes) {
       fail("nothing was reserved");
     }
 
     @Override
-    public Optional<EventLoopGroup> loopsFor(Traffic traffic) {
+    public Optional<EventLoopGroup> loopsFor(PeerTraffic traffic) {
       return Optional.empty();
     }
   }

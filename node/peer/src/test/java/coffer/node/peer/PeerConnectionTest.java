@@ -26,7 +26,7 @@ final class PeerConnectionTest {
               Responders.everywhere(
                   _ -> CompletableFuture.completedFuture(new Answer.Whole(new byte[received]))));
       var to = PeerNode.member("n2", two.server().port());
-      connection.connect(one.tls(), to, Traffic.CHUNKS, 60_000);
+      connection.connect(one.tls(), to, PeerTraffic.CHUNKS, 60_000);
       connection.send("POST", to, "/chunks/any", "", new byte[sent]);
       connection.readHead();
       connection.readBody(new byte[received]);

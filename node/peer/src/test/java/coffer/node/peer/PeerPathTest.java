@@ -64,7 +64,7 @@ final class PeerPathTest {
     "/recover/form, CONTROL",
     "/of-a-later-release, BACKGROUND",
   })
-  void targetTellsTheKindOfTraffic(String target, Traffic expected) {
-    assertEquals(expected, Traffic.of(target));
+  void targetTellsTheKindOfTraffic(String target, PeerTraffic expected) {
+    assertEquals(expected, PeerTraffic.of(target));
   }
 }

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import org.junit.jupiter.api.Test;
 
 final class PeerPoolTest {
-  private final PeerPool pool = new PeerPool(Traffic.BACKGROUND);
+  private final PeerPool pool = new PeerPool(PeerTraffic.BACKGROUND);
 
   @Test
   void retiredPoolClosesReturnedConnections() throws Exception {
@@ -24,7 +24,7 @@ final class PeerPoolTest {
 
   @Test
   void callWithoutConnectionInTimeIsNotSent() throws Exception {
-    for (int call = 0; call < Traffic.BACKGROUND.connectionsMax(); call++) {
+    for (int call = 0; call < PeerTraffic.BACKGROUND.connectionsMax(); call++) {
       pool.enter(0);
     }
     var refused = assertThrows(PeerException.class, () -> pool.enter(1));

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(180)
 final class PeerStreamTest {
   private static final Duration LONG = Duration.ofSeconds(60);
-  private static final int PLACES = Traffic.CHUNKS.connectionsMax();
+  private static final int PLACES = PeerTraffic.CHUNKS.connectionsMax();
   private static final String ECHO = "/chunks/echo";
   private static final String HOLD = "/chunks/hold";
   private static final byte[] BODY = bytes(new Random(1), 20_000);

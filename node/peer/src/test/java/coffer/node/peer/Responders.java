@@ -11,17 +11,17 @@ import java.util.stream.Stream;
 /** Calls to responders without a network, for tests. */
 public final class Responders {
   /** A caller, for tests in which it does not matter. */
-  public static final Caller SOME_NODE = caller("n");
+  public static final PeerCaller SOME_NODE = caller("n");
 
   private Responders() {}
 
-  public static Caller caller(String nodeId) {
-    return new Caller(nodeId, PeerNode.ZONE, InetAddress.getLoopbackAddress());
+  public static PeerCaller caller(String nodeId) {
+    return new PeerCaller(nodeId, PeerNode.ZONE, InetAddress.getLoopbackAddress());
   }
 
   /** Hands a call to the responder of its path, and refuses it if there is none. */
   public static CompletionStage<Answer> handle(
-      List<Responder> responders, Caller caller, String target, byte[] body) {
+      List<Responder> responders, PeerCaller caller, String target, byte[] body) {
     var path = PeerPath.of(target).orElseThrow();
     return responders.stream()
         .filter(responder -> responder.path() == path)

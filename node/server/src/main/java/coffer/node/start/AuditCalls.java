@@ -17,6 +17,7 @@ import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.route.BodyCodec;
 import coffer.node.peer.route.Nothing;
 import coffer.node.peer.route.PeerRoute;
+import coffer.stage.Reason;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Duration;
 import java.util.HashMap;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The calls to the audit logs on other nodes, and the answers to theirs. */
@@ -72,11 +74,16 @@ final class AuditCalls {
 
   /** The answers to the calls of other nodes. */
   static List<Responder> responders(AuditShelf own) {
-    return List.of(
-        LOGS.answerLater((_, _) -> own.logs().thenApply(Logs::new)),
-        READ.answerLater(
-            (_, part) -> own.read(part.log(), part.file(), part.offset(), part.length())),
-        SEARCH.answerLater((_, question) -> search(own, question)));
+    return Stream.of(
+            LOGS.answerLater((_, _) -> own.logs().thenApply(Logs::new)),
+            READ.answerLater(
+                (_, part) -> own.read(part.log(), part.file(), part.offset(), part.length())),
+            SEARCH.answerLater((_, question) -> search(own, question)))
+        .map(
+            responder ->
+                responder.refusingFailures(
+                    failure -> PeerRefusal.UNAVAILABLE.because(Reason.of(failure))))
+        .toList();
   }
 
   private static CompletionStage<AuditStep> search(AuditShelf own, Question question) {

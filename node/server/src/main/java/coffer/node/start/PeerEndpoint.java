@@ -4,7 +4,7 @@ import coffer.node.cluster.ZoneCluster;
 import coffer.node.cluster.discovery.Discovery;
 import coffer.node.cluster.discovery.Greetings;
 import coffer.node.cluster.recover.Fence;
-import coffer.node.cluster.status.StatusRoutes;
+import coffer.node.cluster.status.ReportRoutes;
 import coffer.node.config.ClusterSettings;
 import coffer.node.config.DataFolder;
 import coffer.node.config.DataFolder.Place;
@@ -290,7 +290,7 @@ final class PeerEndpoint implements AutoCloseable {
     long deadline = System.nanoTime() + ANNOUNCED_MAX.toNanos();
     while (System.nanoTime() - deadline < 0) {
       for (var member : ofZone()) {
-        if (succeeds(StatusRoutes.PLAIN.within(CALL_MAX).ask(calls, member, Nothing.NOTHING))) {
+        if (succeeds(ReportRoutes.PLAIN.within(CALL_MAX).ask(calls, member, Nothing.NOTHING))) {
           return true;
         }
       }

@@ -43,7 +43,7 @@ final class ReplicaMain {
 
   private final Random random = new Random();
   private final IndexRows rows;
-  private final Transfers transfers;
+  private final RowTransfers transfers;
   private final ReplicatedLog log;
   private final PeerNode peer;
   private volatile long bytesPerSecond;
@@ -58,7 +58,7 @@ final class ReplicaMain {
     peer = new PeerNode(PeerNode.authority(folder.resolveSibling("tls")), name);
     rows = new IndexRows(folder.resolve("index"), new RowCache(8 << 20), keys.strictGuard());
     transfers =
-        new Transfers(
+        new RowTransfers(
             Map.of(GROUP, rows),
             group -> keys,
             raft,

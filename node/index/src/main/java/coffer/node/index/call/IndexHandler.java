@@ -1,7 +1,7 @@
 package coffer.node.index.call;
 
-import coffer.node.peer.Caller;
 import coffer.node.peer.Member;
+import coffer.node.peer.PeerCaller;
 import coffer.node.peer.PeerRefusal;
 import coffer.node.peer.RefusalException;
 import coffer.node.peer.Responder;
@@ -53,7 +53,7 @@ public final class IndexHandler {
    * shown a join token. A removed node announces itself as active at its next start, and so stays
    * out.
    */
-  private CompletionStage<IndexReply> answerMember(Caller caller, IndexRequest request) {
+  private CompletionStage<IndexReply> answerMember(PeerCaller caller, IndexRequest request) {
     if (!hasRow.test(caller.node()) && !isJoin(request)) {
       throw PeerRefusal.NOT_A_MEMBER.because("it has no member row");
     }
@@ -69,7 +69,7 @@ public final class IndexHandler {
     }
   }
 
-  private CompletionStage<IndexReply> answer(Caller caller, IndexRequest request) {
+  private CompletionStage<IndexReply> answer(PeerCaller caller, IndexRequest request) {
     var replica = replicas.get(request.group());
     if (replica == null || !replica.leads()) {
       throw elsewhere(Optional.ofNullable(replica));

@@ -60,7 +60,7 @@ record IncomingFiles(Path folder) {
    *
    * @param received is told the length of each piece
    */
-  void fetch(Offer.File file, Source source, LongConsumer received) throws IOException {
+  void fetch(Offer.File file, RowSource source, LongConsumer received) throws IOException {
     if (Files.exists(whole(file))) {
       return;
     }

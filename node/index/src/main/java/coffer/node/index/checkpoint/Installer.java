@@ -51,7 +51,7 @@ final class Installer {
   /**
    * @param after the checkpoint must include a later entry
    */
-  void install(Source source, long after, Preparation preparation) throws IOException {
+  void install(RowSource source, long after, Preparation preparation) throws IOException {
     lock.lock();
     try {
       Folders.delete(staged);
@@ -73,7 +73,7 @@ final class Installer {
     }
   }
 
-  private void fetch(Source source, Offer offer) throws IOException {
+  private void fetch(RowSource source, Offer offer) throws IOException {
     incoming.setSource(source.node());
     incoming.keepOnly(offer);
     long received = incoming.bytes();
@@ -95,7 +95,7 @@ final class Installer {
     }
   }
 
-  private LogPosition prepared(Source source, Offer offer, Preparation preparation)
+  private LogPosition prepared(RowSource source, Offer offer, Preparation preparation)
       throws IOException {
     try (var rows = StagedRows.open(staged, replica.keys(), offer.key())) {
       if (rows.rows().applied().index() < offer.index()) {

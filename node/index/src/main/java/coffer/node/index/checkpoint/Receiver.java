@@ -35,7 +35,7 @@ final class Receiver {
   private static final int VERIFIED_MAX = 2;
 
   private final Replica replica;
-  private final Function<Optional<String>, List<Source>> sources;
+  private final Function<Optional<String>, List<RowSource>> sources;
   private final InstantSource clock;
   private final IncomingFiles incoming;
   private final Progress progress;
@@ -50,13 +50,14 @@ final class Receiver {
   private volatile long frozenAt;
 
   private interface Attempt {
-    void with(Source source) throws IOException;
+    void with(RowSource source) throws IOException;
   }
 
   /**
    * @param sources the nodes that may have the rows, given the leader; the best first
    */
-  Receiver(Replica replica, Function<Optional<String>, List<Source>> sources, InstantSource clock) {
+  Receiver(
+      Replica replica, Function<Optional<String>, List<RowSource>> sources, InstantSource clock) {
     this.replica = replica;
     this.sources = sources;
     this.clock = clock;
@@ -75,7 +76,7 @@ final class Receiver {
     return withSomeSource(Optional.of(leader), source -> catchUp(source, needed, into));
   }
 
-  private void catchUp(Source source, long needed, CatchUp.Entries into) throws IOException {
+  private void catchUp(RowSource source, long needed, CatchUp.Entries into) throws IOException {
     var rows = replica.rows();
     for (int installed = 0; !approach(source, into); installed++) {
       // Where the kept log does not last for a reading of all rows, this would never end. The last
@@ -95,7 +96,7 @@ final class Receiver {
    * until little is left or the rounds no longer get shorter. Ratis is slow at a long way: its
    * leader would purge the rest meanwhile.
    */
-  private boolean approach(Source source, CatchUp.Entries into) throws IOException {
+  private boolean approach(RowSource source, CatchUp.Entries into) throws IOException {
     for (long before = Long.MAX_VALUE; ; ) {
       long from = replica.rows().applied().index();
       if (!follow(source, into)) {
@@ -110,7 +111,7 @@ final class Receiver {
   }
 
   /** Applies the entries that the source has after the rows here; false if it lacks some. */
-  private boolean follow(Source source, CatchUp.Entries into) throws IOException {
+  private boolean follow(RowSource source, CatchUp.Entries into) throws IOException {
     // The source lets go of the earlier ones.
     long after = replica.rows().persist().index();
     if (after == 0) {
@@ -134,7 +135,7 @@ final class Receiver {
     return withSomeSource(leader, this::replaceFrom);
   }
 
-  private void replaceFrom(Source source) throws IOException {
+  private void replaceFrom(RowSource source) throws IOException {
     // A source that stays behind the frozen rows must show no progress, or it is never given up.
     installer.install(source, Math.max(0, frozenAt - 1), received -> overtake(source, received));
     LOG.warn(
@@ -145,7 +146,7 @@ final class Receiver {
   }
 
   /** The log here may be purged up to the damaged rows, so that older ones cannot replace them. */
-  private void overtake(Source source, IndexRows received) throws IOException {
+  private void overtake(RowSource source, IndexRows received) throws IOException {
     StagedRows.verify(received);
     replica.rows().health().freeze();
     long reached = replica.rows().applied().index();
@@ -174,15 +175,15 @@ final class Receiver {
         } catch (Installer.NoRoom full) {
           throw full;
         } catch (IOException failed) {
-          Source.requireRunning();
-          if (!(failed instanceof Source.SendsNoFiles) && worthWaitingFor(source)) {
+          RowSource.requireRunning();
+          if (!(failed instanceof RowSource.SendsNoFiles) && worthWaitingFor(source)) {
             throw failed;
           }
           failures.add(failed);
         }
       }
       progress.end();
-      if (failures.stream().anyMatch(Source.SendsNoFiles.class::isInstance)) {
+      if (failures.stream().anyMatch(RowSource.SendsNoFiles.class::isInstance)) {
         return false;
       }
       throw new IOException("no other node sends its rows: " + failures);
@@ -193,7 +194,7 @@ final class Receiver {
     }
   }
 
-  private List<Source> ordered(Optional<String> leader) throws IOException {
+  private List<RowSource> ordered(Optional<String> leader) throws IOException {
     var ordered = new ArrayList<>(sources.apply(leader));
     var begun = begun(ordered);
     if (begun.isPresent()) {
@@ -203,13 +204,13 @@ final class Receiver {
     return ordered;
   }
 
-  private Optional<Source> begun(List<Source> among) throws IOException {
+  private Optional<RowSource> begun(List<RowSource> among) throws IOException {
     return incoming
         .source()
         .flatMap(node -> among.stream().filter(source -> source.node().equals(node)).findFirst());
   }
 
-  private boolean worthWaitingFor(Source source) throws IOException {
+  private boolean worthWaitingFor(RowSource source) throws IOException {
     return incoming.source().equals(Optional.of(source.node()))
         && progress.stalled().compareTo(patience(incoming.bytes())) < 0;
   }
@@ -261,7 +262,7 @@ final class Receiver {
         }
 
       } catch (IOException failed) {
-        Source.requireRunning();
+        RowSource.requireRunning();
         LOG.debug(
             "{}: cannot reach node {}: {}", replica.group(), source.node(), Reason.of(failed));
       }

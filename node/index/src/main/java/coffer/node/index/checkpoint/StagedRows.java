@@ -64,7 +64,7 @@ final class StagedRows implements AutoCloseable {
   /** Reads every row, which verifies the checksum of its block and its code. */
   static void verify(IndexRows rows) throws IOException {
     for (var next = Optional.of(new byte[0]); next.isPresent(); ) {
-      Source.requireRunning();
+      RowSource.requireRunning();
       var from = next.get();
       next = rows.read(view -> verifyPage(view, from));
     }

@@ -76,9 +76,9 @@ final class TestNode implements PeerCalls, AutoCloseable {
     receiver = new Receiver(replica, leader -> sources(), () -> now);
   }
 
-  private List<Source> sources() {
+  private List<RowSource> sources() {
     return others.stream()
-        .map(other -> new Source(PeerNode.member(other.name(), 1), GROUP, other))
+        .map(other -> new RowSource(PeerNode.member(other.name(), 1), GROUP, other))
         .toList();
   }
 

@@ -1,7 +1,7 @@
 package coffer.node.peer.route;
 
-import coffer.node.peer.Caller;
 import coffer.node.peer.Member;
+import coffer.node.peer.PeerCaller;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler.Answer;
@@ -16,7 +16,6 @@ import coffer.stage.StageFailure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -24,6 +23,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import javax.net.ssl.SSLContext;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A call between nodes, as both sides know it. A handler refuses a call by a {@link
@@ -36,6 +37,8 @@ import javax.net.ssl.SSLContext;
 public record PeerRoute<Q, A>(
     PeerPath path, RequestCodec<Q> request, BodyCodec<A> reply, Duration timeout) {
 
+  private static final Logger LOG = LoggerFactory.getLogger(PeerRoute.class);
+
   /** The probe that every node answers from the moment that it listens. */
   public static final PeerRoute<Nothing, Nothing> PING =
       new PeerRoute<>(PeerPath.PING, BodyCodec.EMPTY, BodyCodec.EMPTY, Duration.ofSeconds(3));
@@ -43,7 +46,7 @@ public record PeerRoute<Q, A>(
   /** A function that carries out a call. */
   @FunctionalInterface
   public interface Handler<Q, R> {
-    R answer(Caller caller, Q request) throws IOException;
+    R answer(PeerCaller caller, Q request) throws IOException;
   }
 
   /** For a request that is all in the body. */
@@ -59,11 +62,6 @@ public record PeerRoute<Q, A>(
   /** Calls a node, at most once. The result fails with a {@link PeerException}. */
   public CompletableFuture<A> ask(PeerCalls calls, Member node, Q asked) {
     return send(calls, node, target(asked), request.body().apply(asked));
-  }
-
-  /** As {@link #ask}, for a caller that does not care why there is no reply. Never fails. */
-  public CompletableFuture<Optional<A>> askOrEmpty(PeerCalls calls, Member node, Q asked) {
-    return ask(calls, node, asked).thenApply(Optional::of).exceptionally(_ -> Optional.empty());
   }
 
   /** Calls the nodes side by side. The result waits for all of them, and never fails. */
@@ -82,7 +80,7 @@ public record PeerRoute<Q, A>(
   public A askAt(SSLContext tls, String host, int port, Q asked) throws IOException {
     int millis = Math.toIntExact(timeout.toMillis());
     var body = request.body().apply(asked);
-    return read(UnauthenticatedCall.post(tls, host, port, target(asked), body, millis));
+    return read(host, UnauthenticatedCall.post(tls, host, port, target(asked), body, millis));
   }
 
   private String target(Q asked) {
@@ -90,16 +88,25 @@ public record PeerRoute<Q, A>(
   }
 
   private CompletableFuture<A> send(PeerCalls calls, Member node, String target, byte[] body) {
-    return calls.call(node, target, body, timeout).toCompletableFuture().thenApply(this::read);
+    return calls
+        .call(node, target, body, timeout)
+        .toCompletableFuture()
+        .thenApply(answer -> read(node.host(), answer));
   }
 
-  /** The failure quotes nothing, since a reply may hold keys. */
-  private A read(byte[] body) {
+  /**
+   * Logs a malformed reply, since many callers just go on without it. The failure quotes nothing,
+   * since a reply may hold keys.
+   */
+  private A read(String host, byte[] body) {
     try {
       return reply.decode(body);
     } catch (IOException | RuntimeException malformed) {
-      throw new PeerException.Unreadable(
-          "the reply to " + path.text() + " cannot be read: " + Reason.kind(malformed));
+      var why =
+          "the reply of %s to %s cannot be read: %s"
+              .formatted(host, path.text(), Reason.kind(malformed));
+      LOG.warn("{}", why);
+      throw new PeerException.Unreadable(why);
     }
   }
 

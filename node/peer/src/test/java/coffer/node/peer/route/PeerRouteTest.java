@@ -18,7 +18,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
@@ -198,7 +197,6 @@ final class PeerRouteTest {
         replies.map(
             (node, sum) -> node.nodeId() + " " + sum,
             (node, failure) -> node.nodeId() + " " + failure.getClass().getSimpleName()));
-    assertEquals(Optional.empty(), ADD.askOrEmpty(calls, down, SUM).join());
   }
 
   @Test

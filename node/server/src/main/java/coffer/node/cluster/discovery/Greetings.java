@@ -2,8 +2,8 @@ package coffer.node.cluster.discovery;
 
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.peer.AddressBook;
-import coffer.node.peer.Caller;
 import coffer.node.peer.Member;
+import coffer.node.peer.PeerCaller;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerPath;
@@ -67,7 +67,7 @@ public final class Greetings {
         (from, greeting) -> greeting.map(sent -> answer(from, sent)).orElseGet(this::own));
   }
 
-  private Greeting answer(Caller from, Greeting sent) {
+  private Greeting answer(PeerCaller from, Greeting sent) {
     var caller = receive(sent);
     if (!caller.self().nodeId().equals(from.node())) {
       throw PeerRefusal.MALFORMED.because("a node may only greet in its own name");

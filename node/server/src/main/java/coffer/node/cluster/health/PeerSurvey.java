@@ -11,13 +11,13 @@ import coffer.node.cluster.status.PeerView.Port;
 import coffer.node.cluster.status.Reachability;
 import coffer.node.cluster.status.Readiness;
 import coffer.node.cluster.status.RecentReports;
+import coffer.node.cluster.status.ReportRoutes;
 import coffer.node.cluster.status.Reports;
 import coffer.node.cluster.status.SettingDigests;
 import coffer.node.cluster.status.StatusPage;
-import coffer.node.cluster.status.StatusRoutes;
 import coffer.node.index.IndexNode;
-import coffer.node.peer.Caller;
 import coffer.node.peer.Member;
+import coffer.node.peer.PeerCaller;
 import coffer.node.peer.Responder;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
@@ -194,16 +194,16 @@ final class PeerSurvey implements Survey {
 
   private List<Responder> responders() {
     return List.of(
-        StatusRoutes.PLAIN.answerLater((_, _) -> own.answerRoutinely("", this::isCurrent)),
-        StatusRoutes.AFTER_PROBES.answerLater(this::answerAfterProbes),
-        StatusRoutes.EDITION.answerLater(
+        ReportRoutes.PLAIN.answerLater((_, _) -> own.answerRoutinely("", this::isCurrent)),
+        ReportRoutes.AFTER_PROBES.answerLater(this::answerAfterProbes),
+        ReportRoutes.EDITION.answerLater(
             (caller, asked) -> {
               progress.onQuestion(caller.node(), asked.news());
               return own.answerRoutinely(asked.query(), this::isCurrent);
             }));
   }
 
-  private CompletionStage<byte[]> answerAfterProbes(Caller caller, byte[] news) {
+  private CompletionStage<byte[]> answerAfterProbes(PeerCaller caller, byte[] news) {
     progress.onQuestion(caller.node(), news);
     parts.disk().probeIdleDrives();
     return probes

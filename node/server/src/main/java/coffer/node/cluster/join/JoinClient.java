@@ -79,7 +79,9 @@ public final class JoinClient {
       case GONE -> "the join token has expired: create a new one with 'coffer token' on a node";
       case CONFLICT -> where + " belongs to another cluster";
       case BUSY ->
-          where + " refuses attempts from this address for a minute, because too many have failed";
+          where
+              + " is busy, or refuses attempts from this address for a minute, because too many"
+              + " have failed";
       // A node of release 0.5.0 that is starting forbids the call.
       case STARTING, FORBIDDEN -> where + " is still starting: try again";
       default -> where + " refused to let this node join (" + detail(failed) + ")";

@@ -97,7 +97,8 @@ final class CapacityCalls {
                 members.others().stream()
                     .filter(group::isHeldBy)
                     .filter(node -> answering.contains(node.nodeId()))
-                    .flatMap(node -> STORED.askOrEmpty(calls, node, group.name()).join().stream())
+                    .map(node -> STORED.askAll(calls, List.of(node), group.name()).join())
+                    .flatMap(replies -> replies.values().stream())
                     .findFirst());
   }
 

@@ -22,15 +22,15 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record KeyWitness(Fence fence, List<String> rootKeys) {
-  private static final PeerRoute<Claim, Nothing> CONFIRM =
+  static final PeerRoute<Claim, Nothing> CONFIRM =
       new PeerRoute<>(
           PeerPath.KEY_WITNESS,
           BodyCodec.TEXT.as(Claim::text, Claim::parse),
-          BodyCodec.EMPTY,
+          BodyCodec.TEXT.as(_ -> "", KeyWitness::requireEmpty),
           Duration.ofSeconds(5));
 
   /** That a node is fenced, and that a member has the root key with this fingerprint. */
-  private record Claim(String nodeId, String rootKey) {
+  record Claim(String nodeId, String rootKey) {
     String text() {
       return nodeId + " " + rootKey;
     }
@@ -39,6 +39,14 @@ public record KeyWitness(Fence fence, List<String> rootKeys) {
       var words = text.split(" ", 2);
       return new Claim(words[0], words[1]);
     }
+  }
+
+  /** Release 0.5.0 lacks this call, and answers it as one for the {@link Fence}, with a list. */
+  private static Nothing requireEmpty(String reply) {
+    if (!reply.isEmpty()) {
+      throw new IllegalArgumentException("not a confirmation");
+    }
+    return Nothing.NOTHING;
   }
 
   public Responder responder() {

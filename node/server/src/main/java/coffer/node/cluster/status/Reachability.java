@@ -182,8 +182,8 @@ public final class Reachability {
     var news = questions.get();
     var reply =
         probeFirst
-            ? StatusRoutes.AFTER_PROBES.ask(calls, member, news)
-            : StatusRoutes.EDITION.ask(calls, member, new StatusRoutes.EditionRequest(query, news));
+            ? ReportRoutes.AFTER_PROBES.ask(calls, member, news)
+            : ReportRoutes.EDITION.ask(calls, member, new ReportRoutes.EditionRequest(query, news));
     var _ =
         reply
             .thenApply(

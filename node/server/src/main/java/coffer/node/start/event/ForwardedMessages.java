@@ -2,6 +2,7 @@ package coffer.node.start.event;
 
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
+import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerPath;
 import coffer.node.peer.PeerRefusal;
 import coffer.node.peer.Responder;
@@ -142,14 +143,26 @@ final class ForwardedMessages implements Messages {
       if (leads.getAsBoolean()) {
         return method.body().apply(own, question);
       }
-      var answer =
-          leader.get().flatMap(to -> method.route().askOrEmpty(calls, to, question).join());
+      var answer = leader.get().flatMap(to -> ask(to, method.route(), question));
       if (answer.isPresent()) {
         return answer.get();
       }
       LockSupport.parkNanos(PAUSE.toNanos());
     } while (System.nanoTime() - deadline < 0);
     throw new StoreException(Failure.UNAVAILABLE);
+  }
+
+  /** Empty if the call is worth repeating, as one whose reply cannot be read is not. */
+  private <Q, A> Optional<A> ask(Member to, PeerRoute<Q, A> route, Q question) {
+    try {
+      return Optional.of(route.ask(calls, to, question).join());
+    } catch (CompletionException failed) {
+      if (StageFailure.cause(failed) instanceof PeerException why
+          && !(why instanceof PeerException.Unreadable)) {
+        return Optional.empty();
+      }
+      throw failed;
+    }
   }
 
   List<Responder> responders() {

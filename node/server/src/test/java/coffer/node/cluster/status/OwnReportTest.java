@@ -123,7 +123,7 @@ final class OwnReportTest {
     var own = new OwnReport(() -> null, thread, System::nanoTime);
     thread.close();
 
-    var responder = StatusRoutes.PLAIN.answerLater((_, _) -> own.answerAfresh());
+    var responder = ReportRoutes.PLAIN.answerLater((_, _) -> own.answerAfresh());
     assertEquals(
         new Answer.Refused(PeerRefusal.UNAVAILABLE, "it is stopping"),
         Responders.answer(responder, new byte[0]));

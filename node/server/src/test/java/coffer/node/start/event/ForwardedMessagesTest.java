@@ -1,6 +1,7 @@
 package coffer.node.start.event;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import coffer.node.peer.FakePeerCalls;
 import coffer.node.peer.Member;
@@ -12,6 +13,7 @@ import coffer.store.event.queue.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -98,5 +100,17 @@ final class ForwardedMessagesTest {
 
     assertEquals(new Messages.Counts(4, 5), follower.count("busy"));
     assertEquals(List.of("count busy", "count busy"), atLeader.calls());
+  }
+
+  @Test
+  void aCallWhoseReplyCannotBeReadIsNotRepeated() {
+    var sent = new AtomicInteger();
+    FakePeerCalls garbling =
+        (_, _, _, _) -> CompletableFuture.completedStage(new byte[sent.incrementAndGet()]);
+    var follower =
+        new ForwardedMessages(
+            new Noted(new ArrayList<>()), () -> false, () -> Optional.of(LEADER), garbling);
+    assertThrows(CompletionException.class, () -> follower.receive("q", 10, 30));
+    assertEquals(1, sent.get());
   }
 }

@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 
 /** The decision on a call, made when its head has arrived. */
-sealed interface Admission {
+sealed interface CallAdmission {
 
   /** Whether the connection can be reused. */
   boolean lasting();
@@ -25,10 +25,11 @@ sealed interface Admission {
       Consumer<byte[]> sent,
       int bytesMax,
       boolean lasting)
-      implements Admission {}
+      implements CallAdmission {}
 
   /** The body will be discarded. */
-  record Turned(HttpResponseStatus status, String message, boolean lasting) implements Admission {
+  record Turned(HttpResponseStatus status, String message, boolean lasting)
+      implements CallAdmission {
     Turned(PeerRefusal refusal, String detail, boolean lasting) {
       this(HttpResponseStatus.valueOf(refusal.status()), refusal.text(detail), lasting);
     }

@@ -6,7 +6,7 @@ import java.util.Locale;
  * The kinds of calls between nodes. Each has its own connections to each node, so that no kind
  * waits for another. {@link PeerPath} gives the kind of each call.
  */
-public enum Traffic {
+public enum PeerTraffic {
   /** The questions by which a node is judged. */
   STATUS(8, 16),
   /** Rare and short calls that keep the cluster together. */
@@ -26,13 +26,13 @@ public enum Traffic {
   private final int connectionsMax;
   private final int waitingMax;
 
-  Traffic(int connectionsMax, int waitingMax) {
+  PeerTraffic(int connectionsMax, int waitingMax) {
     this.connectionsMax = connectionsMax;
     this.waitingMax = waitingMax;
   }
 
   /** The kind of a call with this target. */
-  static Traffic of(String target) {
+  static PeerTraffic of(String target) {
     return PeerPath.of(target).map(PeerPath::traffic).orElse(BACKGROUND);
   }
 

@@ -15,7 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 
 /** Another node's {@link Sender}, as a receiver calls it. Blocks. */
-record Source(Member member, String group, PeerCalls calls) {
+record RowSource(Member member, String group, PeerCalls calls) {
 
   private static final int OFFER_BYTES_MAX = 32 << 20;
   private static final String STOPPING = "the node is stopping";

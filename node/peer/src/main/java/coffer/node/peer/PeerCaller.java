@@ -8,10 +8,10 @@ import java.net.InetAddress;
  * @param node the id in its certificate, or empty
  * @param zone the zone in its certificate, or empty
  */
-public record Caller(String node, String zone, InetAddress address) {
+public record PeerCaller(String node, String zone, InetAddress address) {
 
   /** A node that calls within this process. */
-  public static Caller of(Member node) {
-    return new Caller(node.nodeId(), node.zone(), InetAddress.getLoopbackAddress());
+  public static PeerCaller of(Member node) {
+    return new PeerCaller(node.nodeId(), node.zone(), InetAddress.getLoopbackAddress());
   }
 }

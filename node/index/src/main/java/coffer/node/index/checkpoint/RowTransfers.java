@@ -11,8 +11,8 @@ import coffer.node.index.log.ReplicatedLogs;
 import coffer.node.index.log.VoterTerms;
 import coffer.node.index.log.raft.KeptLog;
 import coffer.node.index.log.raft.RatisSettings;
-import coffer.node.peer.Caller;
 import coffer.node.peer.Member;
+import coffer.node.peer.PeerCaller;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler.BodyWriter;
@@ -42,8 +42,8 @@ import org.slf4j.LoggerFactory;
  * theirs. With nodes that send or take no checkpoint files, rows travel as one stream, which cannot
  * be resumed.
  */
-public final class Transfers implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Transfers.class);
+public final class RowTransfers implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(RowTransfers.class);
 
   private static final Duration UPKEEP_PAUSE = Duration.ofSeconds(10);
 
@@ -85,7 +85,7 @@ public final class Transfers implements AutoCloseable {
    * @param raft the folder of the logs
    * @param keptLogBytes limit of the log that is kept for other nodes, in each group
    */
-  public Transfers(
+  public RowTransfers(
       Map<String, IndexRows> rows,
       Function<String, RowKeyring> keys,
       Path raft,
@@ -118,8 +118,10 @@ public final class Transfers implements AutoCloseable {
     return open == null ? LogPosition.NONE : open.replicatedLog(group).committed();
   }
 
-  private List<Source> sources(String group, Optional<String> leader) {
-    return holders.of(group, leader).stream().map(node -> new Source(node, group, calls)).toList();
+  private List<RowSource> sources(String group, Optional<String> leader) {
+    return holders.of(group, leader).stream()
+        .map(node -> new RowSource(node, group, calls))
+        .toList();
   }
 
   private Group group(String name) {
@@ -140,7 +142,7 @@ public final class Transfers implements AutoCloseable {
             workers.every(
                 UPKEEP_PAUSE,
                 "upkeep of index transfers",
-                () -> groups.forEach(Transfers::upkeep)));
+                () -> groups.forEach(RowTransfers::upkeep)));
   }
 
   /** From any other node where the leader is unknown, or does not answer. */
@@ -189,7 +191,7 @@ public final class Transfers implements AutoCloseable {
     return List.of(streams.responder(), Request.ROUTE.answerNow(this::answer));
   }
 
-  private BodyWriter answer(Caller caller, Request.ForGroup asked) {
+  private BodyWriter answer(PeerCaller caller, Request.ForGroup asked) {
     var group = groups.get(asked.group());
     if (group == null) {
       // A caller of release 0.5.0 would take NOT_FOUND for a node that can only send a stream.

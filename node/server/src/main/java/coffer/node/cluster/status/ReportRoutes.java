@@ -11,7 +11,7 @@ import java.time.Duration;
  * The questions for a node's report. Their replies stay encoded, since a node encodes each report
  * once for all callers, and only the {@link Edition} that a caller has can read the next one.
  */
-public final class StatusRoutes {
+public final class ReportRoutes {
   private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
   /** Asks for the report as plain JSON. */
@@ -41,5 +41,5 @@ public final class StatusRoutes {
    */
   public record EditionRequest(String query, byte[] news) {}
 
-  private StatusRoutes() {}
+  private ReportRoutes() {}
 }
