@@ -261,7 +261,7 @@ TASKS = {
        node/start/NodeQuotas:use-of-accounts-in-other-zones node/start/event/NodeReplication:lag-of-replication""": {METADATA: UPKEEP},
     # These work for a request, whose route has the effects.
     """kms/actor/KmsActor kms/key/CalculationThreads http/s3/operation/DigestThreads http/sqs/SqsEndpoint http/control/JobCalls
-       node/replication/SiteTrial node/object/filesystem/FileThreads node/start/event/ForwardedMessages
+       node/replication/SiteTrial node/object/filesystem/FileThreads
        http/wire/DocumentThreads node/object/Rewrapping node/start/ClientServices:review-of-listeners node/start/NodeHolds:*
        node/start/event/ListenerFeed:events-for-listeners""": {},
     # These touch nothing of an account.
