@@ -235,7 +235,8 @@ final class ChaosRun {
 
   /** Returns the time after which no client began a call. */
   private long loadEnd(History history, long begin) {
-    return stoppedAt.map(history::at).orElse(begin + options.duration().toNanos());
+    long latest = begin + options.duration().toNanos();
+    return Math.min(stoppedAt.map(history::at).orElse(latest), latest);
   }
 
   private static void say(String phase) {
