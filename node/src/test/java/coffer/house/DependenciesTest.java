@@ -8,6 +8,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.house.FloorPlan.Use;
@@ -229,12 +230,18 @@ final class DependenciesTest {
 
   @Test
   void onlyChunksGoAroundTheRoutes() {
+    noneGoesAroundTheRoutesBut("Chunk(Calls|Handler)");
+    assertThrows(AssertionError.class, () -> noneGoesAroundTheRoutesBut("ChunkCalls"));
+    assertThrows(AssertionError.class, () -> noneGoesAroundTheRoutesBut("ChunkHandler"));
+  }
+
+  private static void noneGoesAroundTheRoutesBut(String classes) {
     var outsideTheTransport =
         noClasses()
             .that()
             .resideOutsideOfPackages("coffer.node.peer", "coffer.node.peer.route")
             .and()
-            .haveNameNotMatching(".*\\.Chunk(Calls|Handler)");
+            .haveNameNotMatching(".*\\." + classes);
     outsideTheTransport
         .should()
         .accessTargetWhere(
