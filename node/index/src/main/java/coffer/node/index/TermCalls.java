@@ -33,7 +33,7 @@ final class TermCalls {
   private static final PeerRoute<String, Term> TERM =
       new PeerRoute<>(
           PeerPath.TERM,
-          RequestCodec.inPath(group -> group, group -> group),
+          RequestCodec.GROUP,
           new BodyCodec<>(Term::encode, Term::decode),
           Duration.ofMillis(400));
 

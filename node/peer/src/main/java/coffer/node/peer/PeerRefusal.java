@@ -54,7 +54,10 @@ public enum PeerRefusal {
     this.fixedText = fixedText;
   }
 
-  /** Whether a call failed with this refusal. */
+  /**
+   * Whether a call failed with this refusal. The two refusals of the gate arrive as {@link
+   * PeerException.NotAdmitted} instead.
+   */
   public boolean caused(Throwable failure) {
     return StageFailure.cause(failure) instanceof PeerException.Refused refused
         && refused.refusal() == this;

@@ -14,12 +14,9 @@ import java.util.Map;
  * @param groups this node's rows, by group
  */
 public record SnapshotHandler(Map<String, IndexRows> groups) {
-  /** The request is the group's name. */
+
   public static final StreamRoute<String> ROUTE =
-      new StreamRoute<>(
-          PeerPath.SNAPSHOT,
-          RequestCodec.inPath(group -> group, group -> group),
-          Duration.ofSeconds(30));
+      new StreamRoute<>(PeerPath.SNAPSHOT, RequestCodec.GROUP, Duration.ofSeconds(30));
 
   public SnapshotHandler {
     groups = Map.copyOf(groups);

@@ -61,12 +61,12 @@ public record PeerRoute<Q, A>(
 
   /** Calls a node, at most once. The result fails with a {@link PeerException}. */
   public CompletableFuture<A> ask(PeerCalls calls, Member node, Q asked) {
-    return send(calls, node, target(asked), request.body().apply(asked));
+    return send(calls, node, request.target(path, asked), request.body().apply(asked));
   }
 
   /** Calls the nodes side by side. The result waits for all of them, and never fails. */
   public CompletableFuture<PeerReplies<A>> askAll(PeerCalls calls, List<Member> nodes, Q asked) {
-    var target = target(asked);
+    var target = request.target(path, asked);
     var body = request.body().apply(asked);
     return PeerReplies.gather(nodes, node -> send(calls, node, target, body));
   }
@@ -80,11 +80,8 @@ public record PeerRoute<Q, A>(
   public A askAt(SSLContext tls, String host, int port, Q asked) throws IOException {
     int millis = Math.toIntExact(timeout.toMillis());
     var body = request.body().apply(asked);
-    return read(host, UnauthenticatedCall.post(tls, host, port, target(asked), body, millis));
-  }
-
-  private String target(Q asked) {
-    return path.text() + request.tail().apply(asked);
+    return read(
+        host, UnauthenticatedCall.post(tls, host, port, request.target(path, asked), body, millis));
   }
 
   private CompletableFuture<A> send(PeerCalls calls, Member node, String target, byte[] body) {

@@ -1,6 +1,7 @@
 package coffer.node.peer.route;
 
 import coffer.node.peer.PeerHandler.Call;
+import coffer.node.peer.PeerPath;
 import coffer.node.peer.PeerRefusal;
 import coffer.node.peer.RefusalException;
 import coffer.stage.Reason;
@@ -10,6 +11,9 @@ import java.util.function.Function;
 /** How a request is written: as the tail of its path, as its body, or as both. */
 public record RequestCodec<Q>(
     Function<Q, String> tail, Function<Q, byte[]> body, Decoder<Q> decoder) {
+
+  /** The name of a group of the index, as the tail of the path. */
+  public static final RequestCodec<String> GROUP = inPath(group -> group, group -> group);
 
   /** A reader of a request. Any exception means that the request is malformed. */
   @FunctionalInterface
@@ -23,6 +27,11 @@ public record RequestCodec<Q>(
 
   public static <Q> RequestCodec<Q> inPath(Function<Q, String> tail, Function<String, Q> parse) {
     return new RequestCodec<>(tail, _ -> new byte[0], (text, _) -> parse.apply(text));
+  }
+
+  /** The path with the tail of a request. */
+  String target(PeerPath path, Q request) {
+    return path.text() + tail.apply(request);
   }
 
   /** Reads a request, or refuses it. The refusal quotes nothing, since a body may hold keys. */

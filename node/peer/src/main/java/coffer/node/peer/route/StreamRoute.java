@@ -25,8 +25,8 @@ public record StreamRoute<Q>(PeerPath path, RequestCodec<Q> request, Duration ti
    * @throws PeerException if the node refuses, or does not begin in time
    */
   public InputStream open(PeerCalls calls, Member node, Q asked) throws IOException {
-    var target = path.text() + request.tail().apply(asked);
-    return calls.open(node, target, request.body().apply(asked), timeout);
+
+    return calls.open(node, request.target(path, asked), request.body().apply(asked), timeout);
   }
 
   /** Answers by the writer that a handler returns. Only the writer may block. */

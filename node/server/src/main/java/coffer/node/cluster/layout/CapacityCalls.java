@@ -32,11 +32,10 @@ final class CapacityCalls {
           BodyCodec.json(NodeCapacity.class),
           Duration.ofSeconds(2));
 
-  /** The request is the name of a group. */
   private static final PeerRoute<String, StoredBytes> STORED =
       new PeerRoute<>(
           PeerPath.STORED_BYTES,
-          RequestCodec.inPath(group -> group, group -> group),
+          RequestCodec.GROUP,
           BodyCodec.json(StoredBytes.class),
           Duration.ofSeconds(20));
 
