@@ -30,7 +30,7 @@ final class CheckedDeletionsTest {
       Map.of(
           "they pass on a deletion that another class has decided and checked",
           "BlobStore BlobTables ChunkStore DiskTask Drives JournalFile LayoutBlobStore PackedBlobs"
-              + " PackedRows PackedTables StandaloneBlobStore",
+              + " PackedRows PackedTables",
           "they delete temporary files of a write that has not been acknowledged",
           "NewBlobFile StripeIntake TableFiles",
           "they delete no bytes of blobs",

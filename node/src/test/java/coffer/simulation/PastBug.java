@@ -1,5 +1,6 @@
 package coffer.simulation;
 
+import coffer.node.storage.quorum.Transition;
 import coffer.simulation.fault.Fault;
 import coffer.simulation.jvm.Patch;
 import coffer.simulation.jvm.Site;
@@ -41,10 +42,10 @@ enum PastBug {
   DOWNLOAD_LOSES_ITS_BLOB(List.of(Fault.SLOW_DOWNLOAD), skipping("object.hold.ReadHolds$Hold#add")),
   /** An upload that waited for its client did not notice that nodes had forgotten its shards. */
   UPLOAD_MISSES_RESTARTS(
-      List.of(Fault.ROLLING_RESTART), returning("storage.coded.ShardLane#waitsForClient", false)),
+      List.of(Fault.ROLLING_RESTART), ignoringUnreachableNodes(/* coded= */ true)),
   /** The same was true of copies, which an upload writes once it has lost too many shards. */
   IDLE_COPIES_MISS_RESTARTS(
-      List.of(Fault.ROLLING_RESTART), skipping("storage.replica.SilentNodeWatch#pollLater")),
+      List.of(Fault.ROLLING_RESTART), ignoringUnreachableNodes(/* coded= */ false)),
   /** Garbage was kept for as long as leaders changed more often than its grace period lasts. */
   ELECTIONS_KEEP_GARBAGE(
       List.of(Fault.FREQUENT_ELECTIONS),
@@ -83,6 +84,13 @@ enum PastBug {
         StackWalker.getInstance()
             .walk(frames -> frames.anyMatch(frame -> callers.contains(frame.getMethodName())));
     return forSiblings ? null : Hooks.PROCEED;
+  }
+
+  private static Patch ignoringUnreachableNodes(boolean coded) {
+    return patch(
+        "storage.quorum.Transition#dropUnreachable",
+        arguments ->
+            ((Transition) arguments[0]).next().quorum().isCoded() == coded ? null : Hooks.PROCEED);
   }
 
   private static Patch patch(String method, Patch.Action action) {

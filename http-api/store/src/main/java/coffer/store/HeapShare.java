@@ -9,7 +9,7 @@ import coffer.cache.Caches;
 public enum HeapShare {
   /** The buffers of uploads and downloads. */
   TRANSFERS(30),
-  /** Chunks that a quorum has stored, and that further replicas have yet to. */
+  /** Cells that a quorum has stored, and that further copies or shards have yet to. */
   LAGGING(10),
   /** The stripes of uploads that are being erasure-coded. */
   STRIPES(18),

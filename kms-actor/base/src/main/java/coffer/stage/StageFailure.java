@@ -1,8 +1,12 @@
 package coffer.stage;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/** The unwrapping of failures of a {@link java.util.concurrent.CompletionStage}. */
+/** The failures of a {@link CompletionStage}. */
 public final class StageFailure {
   private StageFailure() {}
 
@@ -16,5 +20,15 @@ public final class StageFailure {
       cause = cause.getCause();
     }
     return cause;
+  }
+
+  /** Returns the stage of a call, or a failed one if the call throws. */
+  public static <T extends @Nullable Object> CompletionStage<T> attempt(
+      Supplier<CompletionStage<T>> call) {
+    try {
+      return call.get();
+    } catch (RuntimeException thrown) {
+      return CompletableFuture.failedFuture(thrown);
+    }
   }
 }

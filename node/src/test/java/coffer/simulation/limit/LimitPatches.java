@@ -116,7 +116,7 @@ public final class LimitPatches {
     nameBudget(budget, Limit.TRANSFER_BYTES);
   }
 
-  @After(STORAGE + "coded.CodingResources#ofProcess")
+  @After(STORAGE + "erasure.CodingResources#ofProcess")
   static void nameStripes(Object resources) {
     nameBudget(Internals.get(resources, "writing"), Limit.STRIPE_BYTES);
     nameBudget(Internals.get(resources, "decoding"), Limit.DECODING_BYTES);

@@ -21,7 +21,7 @@ public enum Period {
   /** Its five minutes end within the wait for free space. */
   HOLD_OF_BACKUP,
   REMEMBERED_COMPLETION("index/decision/GarbageDecisions.REMEMBERED", 90, 150),
-  UNFINISHED_PIECE("storage/replica/ChunkHandler.IDLE", 30, 90),
+  UNFINISHED_PIECE("storage/piece/ChunkHandler.IDLE", 30, 90),
   UNSTARTED_READ("object/hold/ReadHolds.START_MAX", 20, 50),
   HOLD_OF_READ("object/hold/ReadHolds.LIMIT", 35, 50),
   KEPT_CHECKPOINT("index/checkpoint/Sender.LEASE", 20, 60),

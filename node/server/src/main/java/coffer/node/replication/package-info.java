@@ -1,7 +1,7 @@
 /**
  * The replication of buckets: it sends object versions and delete markers to another site, or to
  * another bucket of this store. The copies of a blob within a cluster are the work of {@code
- * coffer.node.storage.replica}.
+ * coffer.node.storage.piece}.
  *
  * <p>The index queues each change in the outbox of a rule, and marks its version as pending in the
  * same decision. The leader empties the outboxes, on virtual threads that block.

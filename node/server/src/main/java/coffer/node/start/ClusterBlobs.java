@@ -2,12 +2,12 @@ package coffer.node.start;
 
 import coffer.node.config.UpkeepSettings;
 import coffer.node.index.IndexNode;
-import coffer.node.storage.coded.LayoutBlobStore;
 import coffer.node.storage.disk.DamageReports;
 import coffer.node.storage.disk.LocalBlobs;
-import coffer.node.storage.replica.ChunkCalls;
-import coffer.node.storage.replica.ChunkHandler;
-import coffer.node.storage.replica.MinRedundancy;
+import coffer.node.storage.piece.ChunkCalls;
+import coffer.node.storage.piece.ChunkHandler;
+import coffer.node.storage.store.LayoutBlobStore;
+import coffer.node.storage.write.MinRedundancy;
 
 /** The blob store of a clustered node, and the server for the chunk calls of other nodes. */
 record ClusterBlobs(LayoutBlobStore store, ChunkHandler handler) {

@@ -33,7 +33,7 @@ import coffer.node.runtime.pace.Pacing;
 import coffer.node.storage.disk.Disk;
 import coffer.node.storage.drive.DriveStatus;
 import coffer.node.storage.drive.Drives;
-import coffer.node.storage.replica.MinRedundancy;
+import coffer.node.storage.write.MinRedundancy;
 import coffer.node.upgrade.FolderUpgrade;
 import coffer.stage.Reason;
 import coffer.worker.Worker;

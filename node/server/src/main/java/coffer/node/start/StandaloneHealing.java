@@ -8,10 +8,10 @@ import coffer.node.runtime.clock.SteadyClock;
 import coffer.node.runtime.pace.Work;
 import coffer.node.storage.disk.DamageReports;
 import coffer.node.storage.disk.LocalBlobs;
+import coffer.node.storage.piece.ChunkCalls;
 import coffer.node.storage.repair.Healing;
 import coffer.node.storage.repair.HealingSettings;
 import coffer.node.storage.repair.LocalCopies;
-import coffer.node.storage.replica.ChunkCalls;
 import coffer.worker.Worker;
 import java.util.Optional;
 

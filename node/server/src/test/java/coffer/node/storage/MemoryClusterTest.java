@@ -1,6 +1,6 @@
 package coffer.node.storage;
 
-import static coffer.node.storage.coded.Transfers.get;
+import static coffer.node.storage.write.Transfers.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import coffer.node.cluster.census.Counting;

@@ -5,7 +5,7 @@ import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
 import coffer.node.storage.disk.LocalBlobs;
-import coffer.node.storage.replica.ChunkHandler;
+import coffer.node.storage.piece.ChunkHandler;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;

@@ -131,7 +131,7 @@ public enum Sabotage {
           new Edit("coffer.node.peer.placement.Placement", "ranked", new ChangeResult("first")),
           new Edit("coffer.node.peer.placement.Layout", "copiesOf", new ChangeResult("first")),
           // Otherwise the nodes would refuse these writes themselves.
-          new Edit("coffer.node.storage.coded.QuorumCheck", "require", new DoNothing())),
+          new Edit("coffer.node.storage.write.QuorumCheck", "require", new DoNothing())),
       "none",
       20,
       Check.REPLICAS),

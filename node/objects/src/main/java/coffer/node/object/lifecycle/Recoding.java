@@ -10,7 +10,7 @@ import coffer.node.peer.placement.Partitions;
 import coffer.node.peer.placement.Scope;
 import coffer.node.runtime.clock.Intervals;
 import coffer.node.runtime.pace.Throttle;
-import coffer.node.storage.coded.BlobRewrites;
+import coffer.node.storage.store.BlobRewrites;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
 import java.time.Duration;

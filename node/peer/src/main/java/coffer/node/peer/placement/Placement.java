@@ -98,12 +98,16 @@ public final class Placement {
 
   private static List<Member> placeable(Scope scope, List<Member> members) {
     var all = scope.among(members);
-    var active = all.stream().filter(member -> member.state() == Member.State.ACTIVE).toList();
+    var active = new ArrayList<>(all);
+    active.removeIf(member -> member.state() != Member.State.ACTIVE);
     return active.isEmpty() ? all : active;
   }
 
   /** All nodes, in the order in which they get replicas. */
   private static List<Member> ranked(String blobId, List<Member> members) {
+    if (members.size() <= 1) {
+      return List.copyOf(members);
+    }
     record Weighed(Member member, long weight) {}
     long blob = fnv(blobId);
     var byWeight = new ArrayList<Weighed>(members.size());

@@ -27,7 +27,7 @@ import coffer.node.storage.SuspectChunks;
 import coffer.node.storage.disk.FreeSpace;
 import coffer.node.storage.drive.Drives;
 import coffer.node.storage.repair.Healing;
-import coffer.node.storage.replica.MinRedundancy;
+import coffer.node.storage.write.MinRedundancy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

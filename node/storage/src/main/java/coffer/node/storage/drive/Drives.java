@@ -49,7 +49,7 @@ public final class Drives implements LocalBlobs, AutoCloseable {
   private final DriveSet set;
   private final DriveList list;
   private final PieceReads reads;
-  private final PieceWrites writes;
+  private final DriveChooser writes;
   private final UnionCatalogue catalogue;
   private final Rebalancer rebalancer;
   private final DriveCommands commands;
@@ -60,7 +60,7 @@ public final class Drives implements LocalBlobs, AutoCloseable {
     this.set = set;
     list = new DriveList(set);
     reads = new PieceReads(set);
-    writes = new PieceWrites(set);
+    writes = new DriveChooser(set);
     catalogue = new UnionCatalogue(set, () -> Optional.ofNullable(only()));
     rebalancer = new Rebalancer(set, list, writes, catalogue);
     commands = new DriveCommands(set, list, rebalancer);
@@ -175,12 +175,12 @@ public final class Drives implements LocalBlobs, AutoCloseable {
 
   @Override
   public BlobWriter begin(String blobId, OptionalLong storedBytes) {
-    return write(PieceWrites.Way.BEGIN, blobId, storedBytes, Set.of());
+    return write(DriveChooser.Way.BEGIN, blobId, storedBytes, Set.of());
   }
 
   @Override
   public BlobWriter receive(String blobId, OptionalLong storedBytes) {
-    return write(PieceWrites.Way.RECEIVE, blobId, storedBytes, Set.of());
+    return write(DriveChooser.Way.RECEIVE, blobId, storedBytes, Set.of());
   }
 
   @Override
@@ -190,17 +190,17 @@ public final class Drives implements LocalBlobs, AutoCloseable {
 
   @Override
   public BlobWriter replace(String pieceId, OptionalLong storedBytes, Set<String> surplus) {
-    return write(PieceWrites.Way.REPLACE, pieceId, storedBytes, surplus);
+    return write(DriveChooser.Way.REPLACE, pieceId, storedBytes, surplus);
   }
 
   private BlobWriter write(
-      PieceWrites.Way way, String id, OptionalLong storedBytes, Set<String> surplus) {
+      DriveChooser.Way way, String id, OptionalLong storedBytes, Set<String> surplus) {
     var disk = only();
     if (disk == null || !isCopy(id) || surplus.stream().anyMatch(Drives::isCopy)) {
       return writes.start(way, id, storedBytes, surplus);
     }
     if (id.length() > PieceId.BLOB_DIGITS) {
-      return PieceWriter.refused(
+      return DeferredWriter.refused(
           id, new ChunkStoreException(Kind.CLOSED, "a second copy needs a second drive"));
     }
     return switch (way) {

@@ -37,13 +37,13 @@ final class PieceMoves {
   private record Left(Drive drive, Obstacle obstacle) {}
 
   private final DriveSet set;
-  private final PieceWrites writes;
+  private final DriveChooser writes;
   private final Predicate<Drive> sheds;
   private final Map<Left, Long> left = new ConcurrentHashMap<>();
   private final AtomicLong moved = new AtomicLong();
   private final AtomicBoolean failed = new AtomicBoolean();
 
-  PieceMoves(DriveSet set, PieceWrites writes, Predicate<Drive> sheds) {
+  PieceMoves(DriveSet set, DriveChooser writes, Predicate<Drive> sheds) {
     this.set = set;
     this.writes = writes;
     this.sheds = sheds;

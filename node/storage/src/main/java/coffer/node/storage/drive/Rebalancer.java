@@ -55,7 +55,7 @@ final class Rebalancer implements AutoCloseable {
 
   private final DriveSet set;
   private final DriveList list;
-  private final PieceWrites writes;
+  private final DriveChooser writes;
   private final UnionCatalogue catalogue;
   private final Worker worker;
   private final Set<Drive> shedding = ConcurrentHashMap.newKeySet();
@@ -64,7 +64,7 @@ final class Rebalancer implements AutoCloseable {
   private int idlePasses;
   private long dueAt = System.nanoTime();
 
-  Rebalancer(DriveSet set, DriveList list, PieceWrites writes, UnionCatalogue catalogue) {
+  Rebalancer(DriveSet set, DriveList list, DriveChooser writes, UnionCatalogue catalogue) {
     this.set = set;
     this.list = list;
     this.writes = writes;

@@ -27,16 +27,16 @@
  *       next start knows where to look ({@code DriveList}).
  *   <li>A piece has one writer or mover at a time ({@code Claims}).
  *   <li>A write does not choose a drive that has a sibling, unless the repair names that sibling as
- *       surplus and no other drive is free ({@code PieceWrites}). If a crash or an absent drive has
- *       left siblings together, or one piece on two drives, a later pass resolves that ({@code
+ *       surplus and no other drive is free ({@code DriveChooser}). If a crash or an absent drive
+ *       has left siblings together, or one piece on two drives, a later pass resolves that ({@code
  *       Rebalancer}, W11a).
  *   <li>A move reads every chunk with its checksum. It deletes the source only when the new piece
  *       is durable and its drive is still in service. Of duplicates, one is read in full before the
- *       others are deleted ({@code PieceMoves}, {@code PieceWrites}).
+ *       others are deleted ({@code PieceMoves}, {@code DriveChooser}).
  *   <li>A moved piece stays on its old drive until all reads and lookups have ended that began
  *       before it reached the new one, so none of them misses it ({@code Searches}, W11b).
  *   <li>A move does not bring a deleted piece back. It waits for the deletions that began before
- *       its claim, and later deletions mark that claim ({@code PieceWrites}).
+ *       its claim, and later deletions mark that claim ({@code DriveChooser}).
  *   <li>A drive counts as drained only when it holds no piece and no mirror, and nothing is being
  *       written to it ({@code Rebalancer}, W11b).
  *   <li>A call that a drive does not answer fails after a bounded time ({@code OpenDrive}, W11c). A
@@ -51,7 +51,7 @@
  * duplicate.
  *
  * <p>Begin with {@link Drives}, then {@code Drive} for the states of a drive and {@code
- * DriveList.start} for the start of a node. Writes go through {@code PieceWrites}, reads through
+ * DriveList.start} for the start of a node. Writes go through {@code DriveChooser}, reads through
  * {@code PieceReads}, and moves through {@code Rebalancer} and {@code PieceMoves}.
  */
 @NullMarked

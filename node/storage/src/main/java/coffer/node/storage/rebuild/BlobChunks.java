@@ -4,7 +4,7 @@ import coffer.node.peer.placement.Code;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.ShardSums;
-import coffer.node.storage.replica.Pieces;
+import coffer.node.storage.piece.Pieces;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

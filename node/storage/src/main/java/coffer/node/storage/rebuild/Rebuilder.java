@@ -9,7 +9,7 @@ import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ShardSums;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.node.storage.erasure.Stripes;
-import coffer.node.storage.replica.Pieces;
+import coffer.node.storage.piece.Pieces;
 import coffer.stage.StageFailure;
 import coffer.store.HeapShare;
 import java.time.Duration;

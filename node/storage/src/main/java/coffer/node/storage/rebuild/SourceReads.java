@@ -4,7 +4,7 @@ import coffer.node.storage.BlobStore;
 import coffer.node.storage.ShardSums;
 import coffer.node.storage.StoredRange;
 import coffer.node.storage.erasure.Stripes;
-import coffer.node.storage.replica.Pieces;
+import coffer.node.storage.piece.Pieces;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

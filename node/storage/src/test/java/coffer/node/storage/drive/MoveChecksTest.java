@@ -27,7 +27,7 @@ final class MoveChecksTest extends DrivesFixture {
   private void settleDuplicate() throws InterruptedException {
     plant(blob, "data");
     plant(blob, "b");
-    new PieceMoves(set(), new PieceWrites(set()), _ -> false)
+    new PieceMoves(set(), new DriveChooser(set()), _ -> false)
         .settle(new UnionCatalogue(set(), Optional::empty).spread(blob));
   }
 
@@ -52,7 +52,7 @@ final class MoveChecksTest extends DrivesFixture {
     openSettled("b");
     plant(blob, "b");
 
-    var move = new PieceWrites(set()).move(piece, length().orElseThrow(), List.of(drive("data")));
+    var move = new DriveChooser(set()).move(piece, length().orElseThrow(), List.of(drive("data")));
     move.awaitDrive();
     // The move deletes nothing before this search has ended.
     var search = set().searches.begin();

@@ -13,7 +13,7 @@ import coffer.node.runtime.pace.Throttle;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.MemoryCluster;
 import coffer.node.storage.MemoryCluster.Node;
-import coffer.node.storage.replica.Pieces;
+import coffer.node.storage.piece.Pieces;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

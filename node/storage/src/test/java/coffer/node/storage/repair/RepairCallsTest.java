@@ -8,7 +8,7 @@ import coffer.node.peer.FakePeerCalls;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.placement.ClusterView;
 import coffer.node.storage.MemoryCluster;
-import coffer.node.storage.replica.Pieces;
+import coffer.node.storage.piece.Pieces;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
