@@ -131,7 +131,7 @@ public final class StoreCheck {
             members.ofZone(zone),
             new Delegated(question, Optional.empty()),
             "the directory buckets of zone " + zone,
-            "no node of this release answers there",
+            "no node answers there",
             sink);
       }
     }
