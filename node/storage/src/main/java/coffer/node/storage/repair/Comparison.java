@@ -8,6 +8,8 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
@@ -16,10 +18,20 @@ import java.util.function.Predicate;
  * blobs in quarantine cause that for hours, so this class remembers the digest of such differences
  * and subtracts it. Writes in flight cause it for moments, so a routine comparison reads a whole
  * partition only if the previous comparison could not explain its difference either. For one
- * thread.
+ * thread, except {@link #named}.
  */
 final class Comparison {
+  /** Further unnamed pieces that get a row are found by the next thorough comparison. */
+  private static final int UNNAMED_MAX = 50_000;
+
   private final Map<Integer, Digest> idle = new HashMap<>();
+
+  /** The blobs in {@link #idle} that no row named. The commit of one may still be on its way. */
+  private final Set<String> unnamed = ConcurrentHashMap.newKeySet();
+
+  /** The partitions in which such a blob has got its row. */
+  private final Set<Integer> outdated = ConcurrentHashMap.newKeySet();
+
   private final BitSet unexplained = new BitSet();
   private final BitSet postponed = new BitSet();
 
@@ -41,7 +53,18 @@ final class Comparison {
   /** Forgets which differences need no work, since their blobs' rows may have changed. */
   void forget() {
     idle.clear();
+    unnamed.clear();
     waiting.forget();
+  }
+
+  /**
+   * Notes that a row names the blob now. A piece of it that was passed over as unnamed may be
+   * surplus from now on, and no digest shows that change.
+   */
+  void named(String blobId) {
+    if (unnamed.remove(blobId)) {
+      outdated.add(Partitions.of(blobId));
+    }
   }
 
   /**
@@ -61,6 +84,9 @@ final class Comparison {
     boolean again = unexplained.get(partition);
     unexplained.clear(partition);
     postponed.clear(partition);
+    if (outdated.remove(partition)) {
+      idle.remove(partition);
+    }
     var rest = rest(found, partition);
     if (found.digest(partition).equals(Digest.EMPTY)) {
       idle.remove(partition);
@@ -89,6 +115,11 @@ final class Comparison {
       return List.of();
     }
     var all = found.in(partition);
+    for (var one : all) {
+      if (one.kind() == Difference.Kind.UNNAMED && unnamed.size() < UNNAMED_MAX) {
+        unnamed.add(one.blobId());
+      }
+    }
     waiting.forget(partition);
     idle.put(
         partition,

@@ -64,6 +64,7 @@ public final class Healing implements DamageReports, AutoCloseable {
   private final Repairs repairs;
   private final MissingBlobs missing;
   private final Deletions deletions;
+  private final Comparison comparison;
   private final Comparisons comparisons;
   private final RepairHandler handler;
   private final Departure departure;
@@ -153,7 +154,7 @@ public final class Healing implements DamageReports, AutoCloseable {
             workers,
             settings.parallel());
     missing = new MissingBlobs(local, repairs, shortfall, this::stillOpen);
-    var comparison = new Comparison(this::needsNoWork);
+    comparison = new Comparison(this::needsNoWork);
     var work =
         new RepairPass.Parts(
             comparison, applied, missing, tasks, repairs, shortfall, deletions, clock);
@@ -221,6 +222,7 @@ public final class Healing implements DamageReports, AutoCloseable {
 
   /** Reports that a row refers to the blob now, on this node or another. Never blocks. */
   public void applied(Scope scope, String blobId) {
+    comparison.named(blobId);
     check(scope, blobId, clock.instant().plus(settings.settle()));
   }
 

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.peer.Member;
+import coffer.node.peer.placement.Partitions;
 import coffer.node.runtime.pace.PaceLimits;
 import coffer.node.runtime.pace.Pacing;
 import coffer.node.storage.MemoryCluster;
@@ -24,6 +25,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class HealingTest {
@@ -248,6 +250,30 @@ final class HealingTest {
     tick();
     assertFalse(other.disk.blobs.containsKey(blob));
     assertEquals(3, holders(blob).size());
+  }
+
+  @Test
+  void surplusReplicaIsDeletedAlthoughAComparisonSawItBeforeItsCommit() {
+    var blob = write(100);
+    var other = notHolding(blob);
+    // A partition with a single difference is not remembered.
+    var orphan =
+        Stream.generate(() -> other.disk.newBlobId(OptionalLong.of(100)))
+            .filter(id -> Partitions.of(id) == Partitions.of(blob))
+            .findFirst()
+            .orElseThrow();
+    for (var id : List.of(blob, orphan)) {
+      other.disk.blobs.put(id, new ArrayList<>(List.of(new byte[100])));
+    }
+    tick();
+
+    rows.add(blob);
+    healing(other).applied(REGION, blob);
+    for (int minute = 0; minute < 5; minute++) {
+      cluster.pass(Duration.ofMinutes(1));
+      tick();
+    }
+    assertEquals(Set.of(orphan), other.disk.blobs.keySet());
   }
 
   @Test
