@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  *     until their second chunk, and the writer must keep the first one for as long
  * @param sent how far the writer has come
  * @param settled the number of {@linkplain WriteState settled} stripes. The last stripe of a blob
- *     is never settled by itself: it is when the blob is durable
+ *     does not count; it is accepted when the blob is durable
  */
 public record QuorumWrite(
     WriteState state,

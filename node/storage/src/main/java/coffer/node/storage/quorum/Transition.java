@@ -144,7 +144,7 @@ public final class Transition {
       settled++;
       state = new Streaming();
     }
-    // k shards have arrived, so the others are slow. Copies may not need their nodes or drives.
+    // Once k shards have arrived, the others get limited time. Copies might do without them.
     if (state instanceof Starting(boolean timed)
         && !timed
         && quorum.isCoded()
@@ -183,7 +183,10 @@ public final class Transition {
     return awaits;
   }
 
-  /** Without memory for lagging cells, a shard still has that of its stripe, and a copy none. */
+  /**
+   * The lag from which on a piece is awaited. If memory is short, a shard may still lack the latest
+   * stripe, because the upload has reserved memory for one stripe.
+   */
   private int lagMax() {
     if (quorum.isCoded()) {
       return load.memoryFull() ? 1 : SHARD_LAG_MAX;
