@@ -17,6 +17,7 @@ import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +27,8 @@ import java.util.Optional;
 public final class InMemoryJobObjects implements JobObjects {
   public static final String BUCKET = "files";
 
-  /** In the order in which they were first written. */
-  public final Map<String, byte[]> files = new LinkedHashMap<>();
+  /** In the order in which they were first written. Two runners may write one report at once. */
+  public final Map<String, byte[]> files = Collections.synchronizedMap(new LinkedHashMap<>());
 
   /** In the order of a listing. */
   public final List<ListedVersion> versions = new ArrayList<>();
