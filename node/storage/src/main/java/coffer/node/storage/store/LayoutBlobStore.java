@@ -10,7 +10,6 @@ import coffer.node.peer.placement.Scope;
 import coffer.node.storage.BlobReader;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.BlobWriter;
-import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.DueGarbage;
 import coffer.node.storage.Spool;
 import coffer.node.storage.StorageFailures;
@@ -113,18 +112,12 @@ public final class LayoutBlobStore implements BlobStore {
   @Override
   public BlobWriter begin(Scope scope, OptionalLong storedBytes) {
 
-    return upload(scope, storedBytes, BlobForm.of(view.map().code(scope), storedBytes));
+    return writes.upload(scope, storedBytes, BlobForm.of(view.map().code(scope), storedBytes));
   }
 
   @Override
   public BlobWriter beginUncoded(Scope scope, OptionalLong storedBytes) {
-    return upload(scope, storedBytes, BlobForm.NEVER);
-  }
-
-  private BlobWriter upload(Scope scope, OptionalLong storedBytes, BlobForm form) {
-    // Other nodes may have room for the pieces, but the row has to be stored here too.
-    requireRoom(0);
-    return writes.upload(scope, storedBytes, form);
+    return writes.upload(scope, storedBytes, BlobForm.NEVER);
   }
 
   @Override
@@ -165,12 +158,7 @@ public final class LayoutBlobStore implements BlobStore {
 
   @Override
   public void requireRoom(long bytes) {
-    minimum.require(local, view.map());
-    try {
-      local.requireRoom(bytes);
-    } catch (ChunkStoreException full) {
-      throw StorageFailures.refused(full);
-    }
+    writes.requireRoom(bytes);
   }
 
   @Override

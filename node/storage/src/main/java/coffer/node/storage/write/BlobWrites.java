@@ -12,6 +12,8 @@ import coffer.node.storage.BlobId;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.BlobWriter;
 import coffer.node.storage.CheckedWriter;
+import coffer.node.storage.ChunkStoreException;
+import coffer.node.storage.StorageFailures;
 import coffer.node.storage.disk.LocalBlobs;
 import coffer.node.storage.erasure.CodingResources;
 import coffer.node.storage.piece.ChunkCalls;
@@ -104,16 +106,34 @@ public final class BlobWrites {
    * @throws StoreException ServiceUnavailable when too few nodes or drives can take it
    */
   public BlobWriter upload(Scope scope, OptionalLong storedBytes, BlobForm form) {
+    // Other nodes may have room for the pieces, but the row has to be stored here too.
+    requireRoom(0);
     var opener = new PieceOpener(local, calls, view.self(), /* restoring= */ false);
     return write(
         newBlob(scope, storedBytes, form, opener),
-        () -> newBlob(scope, storedBytes, form, opener.forRestart()));
+        () -> {
+          minimum.require(local, view.map());
+          return newBlob(scope, storedBytes, form, opener.forRestart());
+        });
+  }
+
+  /**
+   * Checks that this node has room for so many bytes, with the required redundancy.
+   *
+   * @throws StoreException with the cause, if it has not
+   */
+  public void requireRoom(long bytes) {
+    minimum.require(local, view.map());
+    try {
+      local.requireRoom(bytes);
+    } catch (ChunkStoreException full) {
+      throw StorageFailures.refused(full);
+    }
   }
 
   private NewBlob newBlob(
       Scope scope, OptionalLong storedBytes, BlobForm form, PieceOpener opener) {
     var map = view.map();
-    minimum.require(local, map);
     var fresh = local.newBlobId(storedBytes);
     var id =
         switch (form) {
