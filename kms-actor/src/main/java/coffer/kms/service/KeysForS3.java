@@ -9,6 +9,7 @@ import coffer.kms.key.KmsEnvironment;
 import coffer.kms.key.KmsException;
 import coffer.kms.ring.KeyRecord;
 import coffer.policy.Principal;
+import coffer.stage.StageFailure;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -34,11 +35,8 @@ final class KeysForS3 implements S3Keys {
         || keyId.equals(kms.arns().alias(caller.account(), AwsManagedKey.ALIAS))) {
       return managed(caller.account()).thenApply(arn -> checked(arn, call, actions, context));
     }
-    try {
-      return CompletableFuture.completedFuture(checked(keyId, call, actions, context));
-    } catch (RuntimeException e) {
-      return CompletableFuture.failedFuture(e);
-    }
+    return StageFailure.attempt(
+        () -> CompletableFuture.completedFuture(checked(keyId, call, actions, context)));
   }
 
   @Override

@@ -68,10 +68,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -181,7 +179,7 @@ public final class KmsService {
   public <Q extends KmsRequest, R> CompletionStage<R> perform(
       KmsOperation<Q, R> operation, Q request, KmsCallContext call) {
     call.presentGrantTokens(request.grantTokens());
-    return invoke(() -> operation.perform(request, call))
+    return StageFailure.attempt(() -> operation.perform(request, call))
         .whenComplete(
             (answer, failure) -> {
               if (failure == null) {
@@ -240,14 +238,6 @@ public final class KmsService {
   /** The recorder of the last use of keys, whose notes have to be stored regularly. */
   public KeyUses uses() {
     return environment.uses();
-  }
-
-  private static <R> CompletionStage<R> invoke(Supplier<CompletionStage<R>> work) {
-    try {
-      return work.get();
-    } catch (RuntimeException e) {
-      return CompletableFuture.failedFuture(e);
-    }
   }
 
   private static Optional<String> errorCode(@Nullable Throwable failure) {
