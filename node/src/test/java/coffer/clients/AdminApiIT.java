@@ -15,9 +15,9 @@ import coffer.node.cli.account.ShownSessions;
 import coffer.node.client.RemoteFailure;
 import coffer.node.client.SignedClient;
 import coffer.node.client.SignedClient.Keys;
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.cluster.trace.TraceFilter;
 import coffer.node.cluster.trace.TraceRoutes;
+import coffer.node.peer.route.WireJson;
 import coffer.store.text.XmlWriter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -314,8 +314,8 @@ final class AdminApiIT {
         var account = client.iam("GetAccount", id).child("Account").orElseThrow();
         assertEquals(Optional.of("4096"), account.child("Quota").orElseThrow().childText("Bytes"));
         assertEquals(
-            StatusPage.json(released).replaceAll("\"use\":(null|\\{.*?})", ""),
-            StatusPage.json(ShownAccount.of(account, Optional.empty()))
+            WireJson.text(released).replaceAll("\"use\":(null|\\{.*?})", ""),
+            WireJson.text(ShownAccount.of(account, Optional.empty()))
                 .replaceAll("\"use\":(null|\\{.*?})", ""));
         assertEquals(
             3,

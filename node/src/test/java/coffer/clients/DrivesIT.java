@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.node.admin.storage.DriveAnswer;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.DriveReport;
-import coffer.node.cluster.status.StatusPage;
+import coffer.node.peer.route.WireJson;
 import coffer.node.runtime.Folders;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -143,7 +143,7 @@ final class DrivesIT {
 
   private List<DriveAnswer.Drive> listed() throws Exception {
     var json = Coffer.launch(commandLine("list", "--json")).lines().findFirst().orElseThrow();
-    return StatusPage.parse(json.getBytes(StandardCharsets.UTF_8), DriveAnswer.class).drives();
+    return WireJson.parse(json.getBytes(StandardCharsets.UTF_8), DriveAnswer.class).drives();
   }
 
   /** Runs {@code coffer drive} with the node's own options. */

@@ -11,12 +11,12 @@ import coffer.node.backup.place.BackupPlace;
 import coffer.node.backup.service.KeyCustody;
 import coffer.node.cli.option.FolderOptions;
 import coffer.node.cli.option.LocalOnly;
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.OptionNumber;
 import coffer.node.config.Quantities;
 import coffer.node.config.RememberedMount;
 import coffer.node.config.StartException;
 import coffer.node.config.UserPath;
+import coffer.node.peer.route.WireJson;
 import coffer.node.runtime.Count;
 import coffer.stage.Reason;
 import java.io.IOException;
@@ -82,7 +82,7 @@ final class BackupCommand implements Runnable {
 
     /** Prints a result as one line. */
     void print(Object value, String text) {
-      System.out.println(json ? StatusPage.json(value) : text);
+      System.out.println(json ? WireJson.text(value) : text);
     }
 
     void open(Work work) {

@@ -15,6 +15,7 @@ import coffer.node.config.OffsetClock;
 import coffer.node.config.OptionNumber;
 import coffer.node.config.StartException;
 import coffer.node.config.UserPath;
+import coffer.node.peer.route.WireJson;
 import coffer.node.start.ClusterFolder;
 import coffer.stage.Reason;
 import java.net.URI;
@@ -65,7 +66,7 @@ final class ClusterCommand {
     @Override
     public void run() {
       var status = StatusPage.ask(URI.create(LocalCluster.in(folder.path()).urls().getFirst()));
-      System.out.print(json ? StatusPage.json(status) + "\n" : StatusPage.text(status));
+      System.out.print(json ? WireJson.text(status) + "\n" : StatusPage.text(status));
     }
   }
 

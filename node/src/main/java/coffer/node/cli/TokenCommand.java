@@ -2,10 +2,10 @@ package coffer.node.cli;
 
 import coffer.node.cli.option.FolderOptions;
 import coffer.node.cli.option.LocalOnly;
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.OffsetClock;
 import coffer.node.config.Quantities;
 import coffer.node.config.StartException;
+import coffer.node.peer.route.WireJson;
 import coffer.node.start.ClusterFolder;
 import java.time.Duration;
 import java.util.Map;
@@ -49,6 +49,6 @@ final class TokenCommand implements Runnable {
     var validity = validity();
     var token =
         ClusterFolder.token(folder.settingsWithKey(), validity, OffsetClock.system()).token();
-    System.out.println(json ? StatusPage.json(Map.of("token", token)) : token);
+    System.out.println(json ? WireJson.text(Map.of("token", token)) : token);
   }
 }

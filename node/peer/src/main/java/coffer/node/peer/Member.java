@@ -41,6 +41,16 @@ public record Member(
     return host.equals(other.host) && port == other.port;
   }
 
+  /** The name that operators see, such as {@code zone1-az1/1f0c92ab}. */
+  public String label() {
+    return label(zone, nodeId);
+  }
+
+  /** The {@link #label()} of a node. */
+  public static String label(String zone, String nodeId) {
+    return zone + "/" + nodeId.substring(0, Math.min(8, nodeId.length()));
+  }
+
   public int raftPort() {
     return port + 1;
   }

@@ -1,7 +1,6 @@
 package coffer.node.start;
 
 import coffer.node.cluster.recover.Fence;
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.ClusterSettings;
 import coffer.node.config.DataFolder;
 import coffer.node.config.JoiningFolder;
@@ -73,12 +72,12 @@ record Joining(NodeConfiguration settings, DataFolder folder, Fence fence, PeerE
     if (peering.runs(owner)) {
       throw new StartException(
           "the drives belong to node %s, which is running at %s:%d. Give new or empty folders"
-              .formatted(StatusPage.place(owner), owner.host(), owner.port()));
+              .formatted(owner.label(), owner.host(), owner.port()));
     }
     if (!owner.zone().equals(settings.zone())) {
       throw new StartException(
           "the drives belong to node %s. To replace it, empty the data folder and give --zone %s"
-              .formatted(StatusPage.place(owner), owner.zone()));
+              .formatted(owner.label(), owner.zone()));
     }
   }
 

@@ -31,7 +31,6 @@ import coffer.node.cluster.credentials.RootUser;
 import coffer.node.cluster.credentials.Rotation;
 import coffer.node.cluster.health.HealthMetrics;
 import coffer.node.cluster.health.NodeHealth;
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.cluster.status.StoreProbes;
 import coffer.node.config.DataFolder;
 import coffer.node.config.Exposure;
@@ -40,6 +39,7 @@ import coffer.node.config.StartException;
 import coffer.node.object.lifecycle.LockedObjectKeys;
 import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.placement.Scope;
+import coffer.node.peer.route.WireJson;
 import coffer.node.peer.tls.EndpointTls;
 import coffer.node.runtime.clock.CutOffTime;
 import coffer.node.runtime.clock.Intervals;
@@ -214,7 +214,7 @@ final class KeyServices {
             clock,
             settings.region(),
             ready,
-            () -> health.status().thenApply(StatusPage::json),
+            () -> health.status().thenApply(WireJson::text),
             new Monitoring(
                 exposure.monitoring(settings.clients().monitoring()),
                 settings.clients().monitoring().readToken(),

@@ -5,7 +5,6 @@ import coffer.node.bucket.RemoteSessions;
 import coffer.node.bucket.SessionNode;
 import coffer.node.bucket.ShardedSessions;
 import coffer.node.bucket.ShardedSessions.Named;
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.DispatchedPeerCalls;
 import coffer.node.peer.Member;
@@ -45,9 +44,7 @@ record NodeSessions(IndexNode index, Members members, PeerCalls calls, SessionNo
 
   @Override
   public List<Named> all() {
-    return members.all().stream()
-        .map(member -> new Named(StatusPage.place(member), node(member)))
-        .toList();
+    return members.all().stream().map(member -> new Named(member.label(), node(member))).toList();
   }
 
   private SessionNode node(Member member) {

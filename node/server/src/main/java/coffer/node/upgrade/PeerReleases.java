@@ -1,7 +1,6 @@
 package coffer.node.upgrade;
 
 import coffer.node.cluster.status.LevelStatus;
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.StartException;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
@@ -51,7 +50,7 @@ public final class PeerReleases {
 
   private static Optional<String> objection(Member other, @Nullable LevelStatus level) {
     int oldest = FeatureLevel.OLDEST.number();
-    var node = "node " + StatusPage.place(other);
+    var node = "node " + other.label();
     if (level == null || level.release() < oldest) {
       return Optional.of(node + " runs a release before 0.5.0, which this one cannot work with");
     }

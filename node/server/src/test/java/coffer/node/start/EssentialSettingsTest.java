@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.StartException;
 import coffer.node.peer.FakePeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerRefusal;
+import coffer.node.peer.route.WireJson;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
@@ -30,7 +30,7 @@ final class EssentialSettingsTest {
       if (region == null) {
         return CompletableFuture.failedFuture(PeerException.of(PeerRefusal.STARTING, ""));
       }
-      var json = StatusPage.json(new EssentialSettings(Map.of("region", region)));
+      var json = WireJson.text(new EssentialSettings(Map.of("region", region)));
       return CompletableFuture.completedFuture(json.getBytes(StandardCharsets.UTF_8));
     }
   }

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.cluster.status.LevelStatus;
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.StartException;
 import coffer.node.peer.PeerHandler;
 import coffer.node.peer.PeerNode;
 import coffer.node.peer.PeerPath;
+import coffer.node.peer.route.WireJson;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,8 +36,7 @@ final class PeerReleasesTest {
   }
 
   private static String status(int release, int cluster) {
-    return StatusPage.json(
-        Map.of("level", new LevelStatus(cluster, release, List.of(), List.of())));
+    return WireJson.text(Map.of("level", new LevelStatus(cluster, release, List.of(), List.of())));
   }
 
   @ParameterizedTest

@@ -8,8 +8,8 @@ import coffer.node.admin.EndpointRoutes;
 import coffer.node.admin.StatusRoutes;
 import coffer.node.client.SignedClient;
 import coffer.node.cluster.status.ClusterStatus;
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.StartException;
+import coffer.node.peer.route.WireJson;
 import coffer.stage.Reason;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -200,7 +200,7 @@ public abstract sealed class SharedOptions permits StoreOptions, SharedOptions.W
 
   /** Prints a value as one line of JSON, or else its text as it is. */
   public void print(Object value, Supplier<String> text) {
-    System.out.print(json ? StatusPage.json(value) + "\n" : text.get());
+    System.out.print(json ? WireJson.text(value) + "\n" : text.get());
   }
 
   /** Prints a value as one line of JSON, or else a sentence about what was done. */

@@ -1,6 +1,6 @@
 package coffer.node.importer.report;
 
-import coffer.node.cluster.status.StatusPage;
+import coffer.node.peer.route.WireJson;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.PrintStream;
 import java.util.concurrent.atomic.AtomicLong;
@@ -105,7 +105,7 @@ public final class PrintedReport implements Report {
 
   private void print(Line line) {
     if (json) {
-      out.println(StatusPage.json(line));
+      out.println(WireJson.text(line));
     } else {
       printText(line.kind + ": " + line.subject + (line.text == null ? "" : ": " + line.text));
     }

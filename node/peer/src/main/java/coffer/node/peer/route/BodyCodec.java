@@ -2,9 +2,6 @@ package coffer.node.peer.route;
 
 import coffer.kms.ring.RowCodec;
 import coffer.node.peer.PeerRefusal;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -39,32 +36,17 @@ public record BodyCodec<T>(Function<T, byte[]> encoder, Decoder<T> decoder) {
     T decode(byte[] body) throws IOException;
   }
 
-  /** It is made at its first use, which takes too long for the start of a node. */
-  private static final class Json {
-    static final JsonMapper MAPPER =
-        JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
-
-    static byte[] write(Object value) {
-      try {
-        return MAPPER.writeValueAsBytes(value);
-      } catch (JsonProcessingException fault) {
-        throw new IllegalStateException("cannot encode a call between nodes", fault);
-      }
-    }
-  }
-
-  /** JSON, in which unknown members are ignored, so that a later release can add some. */
+  /** As {@link WireJson}. */
   public static <T> BodyCodec<T> json(Class<T> type) {
     return new BodyCodec<>(
-        value -> Json.write(value),
-        body -> Objects.requireNonNull(Json.MAPPER.readValue(body, type)));
+        WireJson::bytes, body -> Objects.requireNonNull(WireJson.MAPPER.readValue(body, type)));
   }
 
   /** A JSON array. */
   public static <T> BodyCodec<List<T>> jsonList(Class<T> type) {
     return new BodyCodec<>(
-        values -> Json.write(values),
-        body -> List.copyOf(Json.MAPPER.readerForListOf(type).<List<T>>readValue(body)));
+        WireJson::bytes,
+        body -> List.copyOf(WireJson.MAPPER.readerForListOf(type).<List<T>>readValue(body)));
   }
 
   /** The encoding of rows of the key ring: a version byte, then JSON. */

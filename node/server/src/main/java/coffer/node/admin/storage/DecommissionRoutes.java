@@ -6,7 +6,6 @@ import coffer.admin.AdminException;
 import coffer.admin.AdminNode;
 import coffer.admin.AdminRoute;
 import coffer.node.cluster.status.ClusterStatus;
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.cluster.status.StopCheck;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.Member;
@@ -104,7 +103,7 @@ public record DecommissionRoutes(
     if (!isDone(index.memberChanges().leave(id))) {
       throw gone(id);
     }
-    LOG.info("an operator has started the decommission of node {}", StatusPage.place(node));
+    LOG.info("an operator has started the decommission of node {}", node.label());
     return new Outcome(id, Member.State.LEAVING.name());
   }
 
@@ -140,7 +139,7 @@ public record DecommissionRoutes(
       zone().reopenIfKept(node.zone());
       throw notLeaving(node);
     }
-    LOG.info("an operator has removed node {}", StatusPage.place(node));
+    LOG.info("an operator has removed node {}", node.label());
     return new Outcome(id, "REMOVED");
   }
 
@@ -179,13 +178,13 @@ public record DecommissionRoutes(
     if (status.get().nodes().stream().noneMatch(one -> one.id().equals(id) && one.alive())) {
       throw AdminException.conflict(
           "node %s does not answer: stop coffer decommission, start the node, and then cancel"
-              .formatted(StatusPage.place(node)));
+              .formatted(node.label()));
     }
     if (!isDone(index.memberChanges().stay(id))) {
       throw gone(id);
     }
     zone().reopenIfKept(node.zone());
-    LOG.info("an operator has cancelled the decommission of node {}", StatusPage.place(node));
+    LOG.info("an operator has cancelled the decommission of node {}", node.label());
     return new Outcome(id, Member.State.ACTIVE.name());
   }
 
@@ -199,7 +198,7 @@ public record DecommissionRoutes(
   private static AdminException notLeaving(Member node) {
     return AdminException.conflict(
         "node %s is not leaving: its decommission was cancelled, or has not been started"
-            .formatted(StatusPage.place(node)));
+            .formatted(node.label()));
   }
 
   private static AdminException gone(String id) {

@@ -8,7 +8,6 @@ import coffer.admin.AdminRoute;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.IndexNodes;
 import coffer.node.cluster.status.IndexNodes.OlderBuckets;
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.cluster.topology.VoterPolicy;
 import coffer.node.index.GroupRows;
 import coffer.node.index.IndexNode;
@@ -138,8 +137,7 @@ public record IndexRoutes(IndexNode index, Supplier<ClusterStatus> status) {
       var id = node.nodeId();
       if (nodeIds.contains(id) && !before.contains(id) && !alive.contains(id)) {
         throw AdminException.conflict(
-            "node %s does not answer, so it cannot become an index node"
-                .formatted(StatusPage.place(node)));
+            "node %s does not answer, so it cannot become an index node".formatted(node.label()));
       }
     }
     return nodeIds;

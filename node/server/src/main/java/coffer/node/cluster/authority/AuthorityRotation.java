@@ -4,7 +4,6 @@ import coffer.admin.AdminException;
 import coffer.admin.AdminNode;
 import coffer.admin.AdminNodes;
 import coffer.node.cluster.authority.RotationStep.Kind;
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.peer.Member;
 import coffer.stage.Reason;
 import java.time.Duration;
@@ -109,7 +108,7 @@ public final class AuthorityRotation {
       if (member.state() == Member.State.LEAVING) {
         throw AdminException.conflict(
             "node %s is being decommissioned, and must not get the new authority. Wait until it has left, or shut it out now with --without"
-                .formatted(StatusPage.place(member)));
+                .formatted(member.label()));
       }
     }
     if (2 * included.size() <= all.size()

@@ -1,7 +1,6 @@
 package coffer.node.cluster.authority;
 
 import coffer.admin.AdminException;
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.peer.LoopbackCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
@@ -69,7 +68,7 @@ public final class RotationMember {
         replies.map(
             (_, state) -> state,
             (node, failure) ->
-                new AuthorityReport.Node(StatusPage.place(node), null, false, Reason.of(failure))));
+                new AuthorityReport.Node(node.label(), null, false, Reason.of(failure))));
   }
 
   /** As {@link #ask}, but throws {@link AdminException} unless all have carried out the step. */
@@ -100,8 +99,7 @@ public final class RotationMember {
       case RECONNECT -> authority.requestReconnect();
       case RETIRE -> fileChanges.accept(() -> authority.retireBefore(step.authority()));
     }
-    return new AuthorityReport.Node(
-        StatusPage.place(members.self()), authority.state(), usedByClients, null);
+    return new AuthorityReport.Node(members.self().label(), authority.state(), usedByClients, null);
   }
 
   /** The addresses come from this node's own list of members, never from the caller. */

@@ -1,7 +1,7 @@
 package coffer.node.cluster.check;
 
 import coffer.node.cluster.check.CheckEvent.Unreadable;
-import coffer.node.cluster.status.StatusPage;
+import coffer.node.peer.route.WireJson;
 import coffer.node.runtime.Count;
 import coffer.node.runtime.TerminalText;
 import coffer.node.runtime.pace.Heartbeat;
@@ -109,9 +109,9 @@ public final class CheckReport implements CheckEvent.Sink {
         out.print(",\"badPieces\":" + badPieces);
       }
       if (!mirrors.isEmpty()) {
-        out.print(",\"damagedMirrors\":" + StatusPage.json(mirrors));
+        out.print(",\"damagedMirrors\":" + WireJson.text(mirrors));
       }
-      out.println(",\"complete\":" + gaps.isEmpty() + ",\"gaps\":" + StatusPage.json(gaps) + "}");
+      out.println(",\"complete\":" + gaps.isEmpty() + ",\"gaps\":" + WireJson.text(gaps) + "}");
     }
     if (out.checkError()) {
       gaps.add("cannot write the list");
@@ -154,7 +154,7 @@ public final class CheckReport implements CheckEvent.Sink {
     fields.put("versionId", object.versionId());
     fields.put("uploadId", object.uploadId());
     fields.put("state", state(object));
-    return StatusPage.json(fields);
+    return WireJson.text(fields);
   }
 
   private static String text(Unreadable object) {

@@ -1,6 +1,6 @@
 package coffer.node.cluster.check;
 
-import coffer.node.cluster.status.StatusPage;
+import coffer.node.peer.route.WireJson;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
@@ -17,7 +17,7 @@ public final class JsonLines {
   private JsonLines() {}
 
   public static void write(OutputStream out, Object value) throws IOException {
-    out.write((StatusPage.json(value) + "\n").getBytes(StandardCharsets.UTF_8));
+    out.write((WireJson.text(value) + "\n").getBytes(StandardCharsets.UTF_8));
     out.flush();
   }
 
@@ -33,7 +33,7 @@ public final class JsonLines {
       line.write(next);
     }
     try {
-      return StatusPage.parse(line.toByteArray(), type);
+      return WireJson.parse(line.toByteArray(), type);
     } catch (IllegalArgumentException malformed) {
       throw new IOException("the response is malformed", malformed);
     }

@@ -3,7 +3,6 @@ package coffer.node.cluster.check;
 import coffer.kms.envelope.SealedKey;
 import coffer.node.cluster.census.Holders;
 import coffer.node.cluster.census.NodeCopies;
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.folder.mirror.MirrorCheck;
 import coffer.node.folder.mirror.Mirrors;
 import coffer.node.index.GroupRows;
@@ -19,11 +18,11 @@ import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.route.RequestCodec;
 import coffer.node.peer.route.StreamRoute;
+import coffer.node.peer.route.WireJson;
 import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.BucketNames;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -54,14 +53,14 @@ public final class StoreCheck {
    */
   private record Delegated(Question.Check check, Optional<String> group) {
     String tail() {
-      var json = StatusPage.json(check).getBytes(StandardCharsets.UTF_8);
+      var json = WireJson.bytes(check);
       return Base64.getUrlEncoder().withoutPadding().encodeToString(json)
           + group.map(name -> "/" + name).orElse("");
     }
 
     static Delegated parse(String tail) {
       var words = tail.split("/", 2);
-      var check = StatusPage.parse(Base64.getUrlDecoder().decode(words[0]), Question.Check.class);
+      var check = WireJson.parse(Base64.getUrlDecoder().decode(words[0]), Question.Check.class);
       return new Delegated(check, Stream.of(words).skip(1).findFirst());
     }
   }

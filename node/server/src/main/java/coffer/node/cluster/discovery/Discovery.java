@@ -1,6 +1,5 @@
 package coffer.node.cluster.discovery;
 
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.ClusterSettings;
 import coffer.node.config.StartException;
 import coffer.node.peer.AddressBook;
@@ -70,7 +69,7 @@ public final class Discovery implements AutoCloseable {
       throw new StartException(
           ("node %s is already running at %s, so this data folder is a copy. To move the node, stop"
                   + " it and take its present disks. To add a node, use empty folders and --join")
-              .formatted(StatusPage.place(twin.get()), Greetings.address(twin.get())));
+              .formatted(twin.get().label(), Greetings.address(twin.get())));
     }
     if (fenced) {
       throw new StartException(
@@ -188,7 +187,7 @@ public final class Discovery implements AutoCloseable {
     try {
       var answer = greetings.greet(at.host(), at.port());
       if (!greetings.isSelf(answer.self()) || answer.twin() != null) {
-        report(Level.INFO, at, "node " + StatusPage.place(answer.self()) + " answers there");
+        report(Level.INFO, at, "node " + answer.self().label() + " answers there");
         return Optional.of(answer);
       }
       report(Level.WARN, at, "that is this node, so the others must come to it");

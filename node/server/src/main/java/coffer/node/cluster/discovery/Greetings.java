@@ -1,6 +1,5 @@
 package coffer.node.cluster.discovery;
 
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.peer.AddressBook;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCaller;
@@ -75,8 +74,7 @@ public final class Greetings {
     var before = book.byId(caller.self().nodeId()).filter(at -> !at.sharesAddress(caller.self()));
     var twin = before.filter(at -> isSelf(at) || runsBeside(at, caller.run()));
     if (twin.isPresent()) {
-      LOG.warn(
-          "refused a clone of node {} at {}", StatusPage.place(twin.get()), address(caller.self()));
+      LOG.warn("refused a clone of node {} at {}", twin.get().label(), address(caller.self()));
     } else if (before.isPresent()) {
       moved(caller.self());
     }
@@ -105,7 +103,7 @@ public final class Greetings {
   }
 
   private void moved(Member member) {
-    LOG.info("node {} is at {} now", StatusPage.place(member), address(member));
+    LOG.info("node {} is at {} now", member.label(), address(member));
     book.found(member);
   }
 

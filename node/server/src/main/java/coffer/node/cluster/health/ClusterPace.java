@@ -2,7 +2,6 @@ package coffer.node.cluster.health;
 
 import coffer.node.cluster.check.NodePace;
 import coffer.node.cluster.check.Question;
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
@@ -76,7 +75,7 @@ final class ClusterPace implements Pacing.Peers {
     var others =
         members.others().stream()
             .filter(_ -> asked.all())
-            .sorted(Comparator.comparing(StatusPage::place))
+            .sorted(Comparator.comparing(Member::label))
             .toList();
     return LIMITS
         .askAll(calls, others, asked)
@@ -86,10 +85,10 @@ final class ClusterPace implements Pacing.Peers {
   }
 
   private NodePace own(Question.Pace asked) {
-    return own.answer(StatusPage.place(members.self()), asked);
+    return own.answer(members.self().label(), asked);
   }
 
   private static NodePace silent(Member node) {
-    return new NodePace(StatusPage.place(node), null, "it does not answer");
+    return new NodePace(node.label(), null, "it does not answer");
   }
 }

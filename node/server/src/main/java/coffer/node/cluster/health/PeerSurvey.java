@@ -14,11 +14,11 @@ import coffer.node.cluster.status.RecentReports;
 import coffer.node.cluster.status.ReportRoutes;
 import coffer.node.cluster.status.Reports;
 import coffer.node.cluster.status.SettingDigests;
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCaller;
 import coffer.node.peer.Responder;
+import coffer.node.peer.route.WireJson;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
 import java.net.InetSocketAddress;
@@ -247,7 +247,7 @@ final class PeerSurvey implements Survey {
     index.events().onMembers(_ -> counting.wakeIn(UNMOVED_PAUSE));
     counting.wakeIn(UNMOVED_PAUSE);
     // The first status loads hundreds of classes, which takes seconds on a busy machine.
-    var _ = CompletableFuture.runAsync(() -> StatusPage.json(judge.apply(lastReports())));
+    var _ = CompletableFuture.runAsync(() -> WireJson.text(judge.apply(lastReports())));
   }
 
   private void watch(Worker duties) {

@@ -5,9 +5,9 @@ import coffer.node.cluster.status.NodeStatus;
 import coffer.node.cluster.status.Progress;
 import coffer.node.cluster.status.Reachability;
 import coffer.node.cluster.status.Reports;
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.Member;
+import coffer.node.peer.route.WireJson;
 import coffer.node.runtime.clock.ConditionTimer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -143,12 +143,12 @@ final class ProgressWatch {
 
   /** The body of a status question, for a node that can be called but cannot call. */
   byte[] question() {
-    return latestKeyChange().map(StatusPage::json).orElse("").getBytes(StandardCharsets.UTF_8);
+    return latestKeyChange().map(WireJson::text).orElse("").getBytes(StandardCharsets.UTF_8);
   }
 
   void onQuestion(String nodeId, byte[] body) {
     if (body.length > 0 && sharesHistory(nodeId)) {
-      keys.learn(StatusPage.parse(body, KeyChange.class));
+      keys.learn(WireJson.parse(body, KeyChange.class));
     }
   }
 

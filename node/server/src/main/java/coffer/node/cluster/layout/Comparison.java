@@ -1,7 +1,6 @@
 package coffer.node.cluster.layout;
 
 import coffer.node.cluster.check.LayoutReport;
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.index.record.NodeCapacity;
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.Layout;
@@ -73,7 +72,7 @@ final class Comparison {
   private String name(String nodeId) {
     return then.members().stream()
         .filter(node -> node.nodeId().equals(nodeId))
-        .map(StatusPage::place)
+        .map(Member::label)
         .findFirst()
         .orElse(nodeId);
   }
@@ -143,7 +142,7 @@ final class Comparison {
     var capacity = Optional.ofNullable(then.rows().basis().capacities().get(id));
     return new LayoutReport.OfNode(
         id,
-        StatusPage.place(node),
+        node.label(),
         state(node),
         capacity.map(NodeCapacity::drives).orElse(0),
         capacity.map(NodeCapacity::workingDrives).orElse(0),

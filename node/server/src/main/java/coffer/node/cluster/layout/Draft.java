@@ -84,7 +84,7 @@ record Draft(List<Member> members, StoredLayouts rows, Map<String, NodeCapacity>
           && !rows.basis().capacities().containsKey(node.nodeId())) {
         throw new Refusal(
             "node %s does not answer, and its capacity is unknown: start it, or remove it"
-                .formatted(StatusPage.place(node)));
+                .formatted(node.label()));
       }
     }
     var joining =

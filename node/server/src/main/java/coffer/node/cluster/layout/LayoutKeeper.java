@@ -1,6 +1,5 @@
 package coffer.node.cluster.layout;
 
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.index.record.LayoutBasis;
 import coffer.node.index.record.StoredLayouts;
 import coffer.node.peer.Member;
@@ -95,11 +94,11 @@ final class LayoutKeeper {
       if (is != null && is != was) {
         LOG.warn(
             "node {} is {}: {}",
-            StatusPage.place(node),
+            node.label(),
             is == Verdict.OUT ? "out" : "away, but not out",
             is.reason());
       } else if (is == null && was == Verdict.OUT && node.state() == Member.State.ACTIVE) {
-        LOG.info("node {} is no longer out", StatusPage.place(node));
+        LOG.info("node {} is no longer out", node.label());
       }
     }
     after

@@ -1,5 +1,6 @@
 package coffer.node.cluster.status;
 
+import coffer.node.runtime.Count;
 import coffer.node.runtime.clock.DurationText;
 import java.util.Locale;
 import java.util.Optional;
@@ -17,7 +18,7 @@ public final class ActivityText {
         Stream.of(
                 Optional.ofNullable(work.percent()).map(percent -> percent + " %"),
                 Optional.ofNullable(work.blobsDone())
-                    .map(blobs -> StatusText.count(blobs, "blob", "blobs") + " done"),
+                    .map(blobs -> Count.of(blobs, "blob", "blobs") + " done"),
                 Optional.ofNullable(work.bytesPerSecond()).map(ActivityText::rate),
                 Optional.ofNullable(work.secondsLeft()).map(ActivityText::left))
             .flatMap(Optional::stream)

@@ -6,6 +6,7 @@ import coffer.node.peer.Member;
 import coffer.node.peer.placement.GroupDirectory.Group;
 import coffer.node.peer.placement.Margin;
 import coffer.node.peer.placement.Scope;
+import coffer.node.runtime.Count;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -272,12 +273,12 @@ final class BlobHealth {
     return ConditionKind.BLOBS_MISPLACED.of(
         blobs,
         (ofPieces ? "Up to " : "")
-            + StatusText.count(blobs, "blob has ", "blobs have ")
+            + Count.of(blobs, "blob has ", "blobs have ")
             + "yet to be copied to a node or drive that should have it.");
   }
 
   private static Stream<Condition> about(ConditionKind kind, long blobs, String rest) {
-    return kind.of(blobs, StatusText.count(blobs, "blob has ", "blobs have ") + rest);
+    return kind.of(blobs, Count.of(blobs, "blob has ", "blobs have ") + rest);
   }
 
   private Stream<Condition> unknown() {

@@ -37,7 +37,6 @@ record BrokenLink(Member from, Member to, PeerView.Port port, boolean lasting) {
   }
 
   String text() {
-    return "%s cannot reach port %d of %s"
-        .formatted(StatusPage.place(from), port.of(to), StatusPage.place(to));
+    return "%s cannot reach port %d of %s".formatted(from.label(), port.of(to), to.label());
   }
 }

@@ -144,7 +144,7 @@ public record ClusterStatus(
   public ClusterStatus with(LayoutStatus known) {
     var names =
         nodes.stream()
-            .collect(Collectors.toMap(Node::id, node -> StatusText.place(node.zone(), node.id())));
+            .collect(Collectors.toMap(Node::id, node -> Member.label(node.zone(), node.id())));
     return with(known.conditions(id -> names.getOrDefault(id, id)), known, backlogs);
   }
 

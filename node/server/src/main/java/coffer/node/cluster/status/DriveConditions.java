@@ -16,7 +16,7 @@ final class DriveConditions {
   private record Placed(Member node, DriveReport drive) {
     String name() {
       var name = drive.name().equals(DriveReport.DATA_FOLDER) ? "the data folder" : drive.name();
-      return name + " on " + StatusPage.place(node);
+      return name + " on " + node.label();
     }
 
     String withLack() {

@@ -1,7 +1,7 @@
 package coffer.node.cluster.status;
 
+import coffer.node.peer.route.WireJson;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.stream.LongStream;
 
@@ -60,7 +60,7 @@ record Edition(long number, NodeStatus report) {
   }
 
   private static byte[] json(NodeStatus report) {
-    return StatusPage.json(report).getBytes(StandardCharsets.UTF_8);
+    return WireJson.bytes(report);
   }
 
   private byte[] numbered(byte[] json) {
@@ -89,11 +89,10 @@ record Edition(long number, NodeStatus report) {
   /** Reads the answer to {@link #FIRST_QUERY}, or to a query that names no edition. */
   static Edition read(byte[] answer) {
     if (answer.length <= Long.BYTES || answer[0] != WHOLE) {
-      return new Edition(NONE, StatusPage.parse(answer, NodeStatus.class));
+      return new Edition(NONE, WireJson.parse(answer, NodeStatus.class));
     }
     var json = Arrays.copyOfRange(answer, 1 + Long.BYTES, answer.length);
-    return new Edition(
-        ByteBuffer.wrap(answer).getLong(1), StatusPage.parse(json, NodeStatus.class));
+    return new Edition(ByteBuffer.wrap(answer).getLong(1), WireJson.parse(json, NodeStatus.class));
   }
 
   /** Reads the answer to this edition's {@link #query}. */

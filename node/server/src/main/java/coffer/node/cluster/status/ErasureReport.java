@@ -1,6 +1,7 @@
 package coffer.node.cluster.status;
 
 import coffer.node.index.erasure.Erasures;
+import coffer.node.peer.Member;
 import coffer.node.runtime.Count;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,7 +39,7 @@ final class ErasureReport {
                     each.id().equals(pending.node())
                         || each.id().equals(ClusterStatus.Node.STANDALONE))
             .findFirst();
-    var name = node.map(found -> StatusText.place(found.zone(), found.id())).orElse(pending.node());
+    var name = node.map(found -> Member.label(found.zone(), found.id())).orElse(pending.node());
     if (node.filter(found -> !found.alive()).isPresent()) {
       return name + " (down)";
     }

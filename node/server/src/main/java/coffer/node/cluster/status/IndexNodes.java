@@ -1,6 +1,7 @@
 package coffer.node.cluster.status;
 
 import coffer.node.cluster.topology.VoterPolicy;
+import coffer.node.peer.Member;
 import coffer.node.peer.placement.ChosenGroup;
 import coffer.node.peer.placement.ChosenGroup.Phase;
 import coffer.node.peer.placement.ChosenGroups;
@@ -65,7 +66,7 @@ public record IndexNodes(
   public record Node(
       String id, String zone, Role role, boolean chosen, boolean alive, List<String> objections) {
     private String place() {
-      return StatusText.place(zone, id);
+      return Member.label(zone, id);
     }
 
     private String activity() {

@@ -1,6 +1,7 @@
 package coffer.node.cluster.status;
 
 import coffer.node.peer.Member;
+import coffer.node.runtime.Count;
 import coffer.node.runtime.clock.DurationText;
 import java.time.Duration;
 import java.util.List;
@@ -59,7 +60,7 @@ final class NodeConditions {
             .flatMap(
                 node ->
                     reports.of(node).map(NodeStatus::overload).stream()
-                        .map(load -> StatusPage.place(node) + " is limited by " + load.cause()))
+                        .map(load -> node.label() + " is limited by " + load.cause()))
             .toList();
     return ConditionKind.OVERLOADED.of(
         causes.size(), "More requests arrive than can be served: " + Reports.few(causes) + ".");
@@ -130,7 +131,7 @@ final class NodeConditions {
                 damaged,
                 "Damage in %s on %s."
                     .formatted(
-                        StatusText.count(damaged, "copy or shard", "copies or shards"),
+                        Count.of(damaged, "copy or shard", "copies or shards"),
                         Reports.names(reports.finding(found -> found.damagedCopies() > 0)))))
         .flatMap(part -> part);
   }
@@ -171,7 +172,7 @@ final class NodeConditions {
                     .formatted(Reports.names(paused))),
             ConditionKind.BLOBS_QUARANTINED.of(
                 quarantined,
-                StatusText.count(quarantined, "blob is", "blobs are")
+                Count.of(quarantined, "blob is", "blobs are")
                     + " in quarantine, since the index does not refer to them."),
             about(
                 ConditionKind.SEAL_LOST,

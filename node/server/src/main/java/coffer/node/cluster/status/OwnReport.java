@@ -1,6 +1,7 @@
 package coffer.node.cluster.status;
 
 import coffer.node.peer.PeerRefusal;
+import coffer.node.peer.route.WireJson;
 import coffer.stage.StageFailure;
 import java.time.Duration;
 import java.util.Map;
@@ -50,7 +51,7 @@ public final class OwnReport {
       long begunNanos,
       Map<Edition.Form, byte[]> answers) {
     Built followedBy(NodeStatus report, long nanos) {
-      var nextText = StatusPage.json(ReportFigures.replace(report, _ -> 0));
+      var nextText = WireJson.text(ReportFigures.replace(report, _ -> 0));
       var next = new Edition(edition.number() + (nextText.equals(text) ? 0 : 1), report);
       return new Built(next, nextText, next.repeats(edition), nanos, new ConcurrentHashMap<>());
     }

@@ -234,7 +234,7 @@ public final class Reachability {
       return;
     }
     node.loggedDown = down;
-    var name = StatusPage.place(member) + " at " + member.host() + ":" + member.port();
+    var name = member.label() + " at " + member.host() + ":" + member.port();
     if (down) {
       LOG.warn("node {} does not answer and will be avoided: {}", name, reason);
     } else {

@@ -208,7 +208,7 @@ public record Reports(
 
   /** The first few nodes, as the status shows them. */
   static String names(List<Member> nodes) {
-    return few(nodes.stream().map(node -> StatusText.place(node.zone(), node.nodeId())).toList());
+    return few(nodes.stream().map(node -> node.label()).toList());
   }
 
   /** The first few names. */

@@ -198,7 +198,7 @@ final class ScopeTolerance {
     }
     needRoom(nodes);
     for (var node : scope.among(reports.stopping())) {
-      needAllBut(List.of(node), StatusPage.place(node) + " is about to stop");
+      needAllBut(List.of(node), node.label() + " is about to stop");
     }
     for (var link : BrokenLink.in(reports)) {
       var ends = List.of(link.from(), link.to());
@@ -250,7 +250,7 @@ final class ScopeTolerance {
           heard
               ? " does not answer the node that was asked, but others hear from it"
               : " may be running: the node that was asked reaches no leader, and may be cut off";
-      vital.unreached().put(id, StatusPage.place(silent) + reason);
+      vital.unreached().put(id, silent.label() + reason);
     }
   }
 

@@ -2,14 +2,12 @@ package coffer.node.cluster.status;
 
 import coffer.node.config.StartException;
 import coffer.node.peer.Member;
+import coffer.node.peer.route.WireJson;
 import coffer.node.peer.tls.EndpointTls;
 import coffer.outbound.Call;
 import coffer.outbound.Call.Reply;
 import coffer.outbound.OutboundClient;
 import coffer.stage.Reason;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -20,30 +18,13 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import org.apache.hc.core5.http.NoHttpResponseException;
 
-/** The status page: as JSON, and as text for people. */
+/** The status page of a node, as commands ask for it and show it. */
 public final class StatusPage {
-  private static final JsonMapper JSON =
-      JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
+
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final int BYTES_MAX = 64 << 20;
 
   private StatusPage() {}
-
-  public static String json(Object status) {
-    try {
-      return JSON.writeValueAsString(status);
-    } catch (JsonProcessingException fault) {
-      throw new IllegalStateException("cannot encode the status", fault);
-    }
-  }
-
-  public static <T> T parse(byte[] json, Class<T> type) {
-    try {
-      return JSON.readValue(json, type);
-    } catch (IOException malformed) {
-      throw new IllegalArgumentException("not a status", malformed);
-    }
-  }
 
   /**
    * Requests the status from a node.
@@ -77,9 +58,9 @@ public final class StatusPage {
       throw new StartException(url + " answers " + answer.status());
     }
     try {
-      return Optional.of(parse(answer.body(), ClusterStatus.class));
+      return Optional.of(WireJson.parse(answer.body(), ClusterStatus.class));
     } catch (IllegalArgumentException malformed) {
-      throw new StartException("no status from " + url + ": " + malformed.getMessage());
+      throw new StartException("no status from " + url + ": its answer is not a status");
     }
   }
 
@@ -136,17 +117,12 @@ public final class StatusPage {
         : Reason.of(failed);
   }
 
-  /** A node as the status names it. */
-  public static String place(Member node) {
-    return StatusText.place(node.zone(), node.nodeId());
-  }
-
   /**
    * Whether an operator's word is a node's id, or the name that the status shows, with or without
    * its zone.
    */
   public static boolean isNamed(String zone, String nodeId, String word) {
-    var place = StatusText.place(zone, nodeId);
+    var place = Member.label(zone, nodeId);
     return nodeId.equals(word) || place.equals(word) || place.equals(zone + "/" + word);
   }
 

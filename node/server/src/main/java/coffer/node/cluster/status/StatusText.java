@@ -1,5 +1,7 @@
 package coffer.node.cluster.status;
 
+import coffer.node.peer.Member;
+import coffer.node.runtime.Count;
 import coffer.node.runtime.clock.DurationText;
 import coffer.node.storage.drive.DriveStatus.State;
 import java.time.Instant;
@@ -18,7 +20,7 @@ final class StatusText {
     var text = new StringBuilder("cluster " + status.cluster() + "\n");
     var places = new HashMap<String, String>();
     for (var node : status.nodes()) {
-      var place = place(node.zone(), node.id());
+      var place = Member.label(node.zone(), node.id());
       places.put(node.id(), place);
       text.append("  node %-22s %-9s %-7s %s".formatted(place, state(node), node.url(), node.id()));
       text.append(blobs(node));
@@ -43,7 +45,7 @@ final class StatusText {
           group.voters().stream()
               .map(id -> places.getOrDefault(id, id))
               .collect(Collectors.joining(" ")));
-      text.append(", ").append(count(group.listeners().size(), "listener")).append('\n');
+      text.append(", ").append(Count.of(group.listeners().size(), "listener")).append('\n');
     }
     if (status.layout() != null) {
       text.append(status.layout().text());
@@ -66,10 +68,6 @@ final class StatusText {
     return text.append(status.healthy() ? "healthy\n" : "NOT HEALTHY\n").toString();
   }
 
-  static String place(String zone, String nodeId) {
-    return zone + "/" + nodeId.substring(0, Math.min(8, nodeId.length()));
-  }
-
   private static String drive(DriveReport drive) {
     var line = "    drive %s %-9s %s".formatted(drive.id(), drive.state(), drive.name());
     if (drive.is(State.DRAINING)) {
@@ -81,7 +79,7 @@ final class StatusText {
               + " free of "
               + ActivityText.size(drive.bytes());
     }
-    return line + (drive.errors() == 0 ? "" : ", " + count(drive.errors(), "I/O error")) + "\n";
+    return line + (drive.errors() == 0 ? "" : ", " + Count.of(drive.errors(), "I/O error")) + "\n";
   }
 
   private static String level(@Nullable LevelStatus level, Map<String, String> places) {
@@ -128,15 +126,7 @@ final class StatusText {
   }
 
   private static String pieces(long number) {
-    return count(number, "copy or shard", "copies or shards");
-  }
-
-  private static String count(long number, String noun) {
-    return count(number, noun, noun + "s");
-  }
-
-  static String count(long number, String one, String several) {
-    return number + " " + (number == 1 ? one : several);
+    return Count.of(number, "copy or shard", "copies or shards");
   }
 
   private static String scrub(ClusterStatus.Node node) {

@@ -160,6 +160,6 @@ public record StopCheck(ClusterStatus status, boolean directoryBuckets) {
   }
 
   private static String name(Node node) {
-    return StatusText.place(node.zone(), node.id());
+    return Member.label(node.zone(), node.id());
   }
 }

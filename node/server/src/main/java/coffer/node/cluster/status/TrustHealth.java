@@ -20,7 +20,7 @@ public record TrustHealth(AuthorityState authority, Map<String, String> refusals
     var causes =
         members.stream()
             .filter(member -> refusals.containsKey(member.nodeId()))
-            .map(member -> StatusPage.place(member) + " (" + refusals.get(member.nodeId()) + ")")
+            .map(member -> member.label() + " (" + refusals.get(member.nodeId()) + ")")
             .toList();
     return Stream.of(
             ConditionKind.AUTHORITY_INVALID.of(

@@ -1,6 +1,6 @@
 package coffer.node.cluster.trace;
 
-import coffer.node.cluster.status.StatusPage;
+import coffer.node.peer.route.WireJson;
 import coffer.node.runtime.Count;
 import coffer.node.runtime.TerminalText;
 import java.time.Instant;
@@ -51,7 +51,7 @@ public final class TraceText {
   /** The event as JSON in printable ASCII, which is as safe in a terminal. */
   public static String json(TraceEvent event) {
     var line = new StringBuilder();
-    StatusPage.json(event)
+    WireJson.text(event)
         .chars()
         .forEach(
             unit ->

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.cluster.status.StatusPage;
+import coffer.node.peer.route.WireJson;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -94,7 +94,7 @@ final class CheckReportTest {
   void badPiecesOfReadableObjectsAreReportedWithoutAFailure() throws IOException {
     var report = report(true);
     report.accept(
-        StatusPage.parse(
+        WireJson.parse(
             "{\"event\":\"progress\",\"objects\":1}".getBytes(StandardCharsets.UTF_8),
             CheckEvent.class));
     report.accept(new CheckEvent.Progress(1, 7, 0, 2));

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.StartException;
 import coffer.node.index.log.LogPosition;
 import coffer.node.index.log.LogTail;
@@ -14,6 +13,7 @@ import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerPath;
 import coffer.node.peer.PeerRefusal;
 import coffer.node.peer.placement.ChosenGroup;
+import coffer.node.peer.route.WireJson;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -169,7 +169,7 @@ final class QuorumRecoveryTest {
     private byte[] holdings(Member self) {
       var log = new LogTail(1, new LogPosition(1, 5), List.of(), List.of(VOTERS));
       var replicas = List.of(new Survivor.Replica(RecoveryPlan.REGION, false, log));
-      return StatusPage.json(new Survivor(self, NODES, replicas, Set.of(), chosen))
+      return WireJson.text(new Survivor(self, NODES, replicas, Set.of(), chosen))
           .getBytes(StandardCharsets.UTF_8);
     }
   }

@@ -6,13 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.cluster.recover.RecoveryPlan.LostGroup;
 import coffer.node.cluster.recover.Survivor.Replica;
-import coffer.node.cluster.status.StatusPage;
 import coffer.node.index.log.LogPosition;
 import coffer.node.index.log.LogTail;
 import coffer.node.index.log.VoterTerm;
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.ChosenGroup.Phase;
-import java.nio.charset.StandardCharsets;
+import coffer.node.peer.route.WireJson;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -254,7 +253,7 @@ final class RecoveryPlanTest {
   @Test
   void reportSurvivesTheWire() {
     var sent = with(survivor("a1", log(REGION, at(1, 5), at(2, 9)), log(ZONE_A, at(1, 5))), SEATS);
-    var json = StatusPage.json(sent).getBytes(StandardCharsets.UTF_8);
-    assertEquals(sent, StatusPage.parse(json, Survivor.class));
+    var json = WireJson.bytes(sent);
+    assertEquals(sent, WireJson.parse(json, Survivor.class));
   }
 }

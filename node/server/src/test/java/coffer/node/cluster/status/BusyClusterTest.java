@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.node.cluster.census.Census;
 import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.Scope;
+import coffer.node.peer.route.WireJson;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -70,8 +71,8 @@ final class BusyClusterTest {
   @Test
   void overloadIsShownAndIsHealthy() {
     cluster.node("b").overload = Optional.of(new OverloadReport("CPU", 12, 340));
-    var json = StatusPage.json(cluster.status()).getBytes(StandardCharsets.UTF_8);
-    var status = StatusPage.parse(json, ClusterStatus.class);
+    var json = WireJson.text(cluster.status()).getBytes(StandardCharsets.UTF_8);
+    var status = WireJson.parse(json, ClusterStatus.class);
     assertEquals(List.of("OVERLOADED 1"), cluster.conditions());
     assertTrue(status.healthy());
     var text = StatusPage.text(status);

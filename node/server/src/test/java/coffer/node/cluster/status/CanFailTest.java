@@ -17,6 +17,7 @@ import coffer.node.peer.placement.Layout;
 import coffer.node.peer.placement.Margin;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.placement.SlotTable;
+import coffer.node.peer.route.WireJson;
 import coffer.node.storage.drive.DriveStatus.State;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -401,9 +402,8 @@ final class CanFailTest {
   /** Of the status as a command gets it. */
   private StopCheck check() {
     return new StopCheck(
-        StatusPage.parse(
-            StatusPage.json(cluster.status()).getBytes(StandardCharsets.UTF_8),
-            ClusterStatus.class),
+        WireJson.parse(
+            WireJson.text(cluster.status()).getBytes(StandardCharsets.UTF_8), ClusterStatus.class),
         true);
   }
 

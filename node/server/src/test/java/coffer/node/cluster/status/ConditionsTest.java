@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.node.peer.Member;
 import coffer.node.peer.level.Levels;
 import coffer.node.peer.placement.Scope;
+import coffer.node.peer.route.WireJson;
 import coffer.node.peer.tls.CertificateState;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -49,8 +50,8 @@ final class ConditionsTest {
     cluster.node("b").background = new Background(work, true);
     assertEquals(List.of("SCRUB_BEHIND 1"), cluster.conditions());
     assertTrue(cluster.status().healthy());
-    var json = StatusPage.json(cluster.status()).getBytes(StandardCharsets.UTF_8);
-    var text = StatusPage.text(StatusPage.parse(json, ClusterStatus.class));
+    var json = WireJson.text(cluster.status()).getBytes(StandardCharsets.UTF_8);
+    var text = StatusPage.text(WireJson.parse(json, ClusterStatus.class));
     assertTrue(
         text.contains(
             " b\n    repair: 18 %, 190 blobs done, 1.5 MiB/s, about 2 h 20 min left\n"
@@ -84,7 +85,7 @@ final class ConditionsTest {
     assertEquals(List.of("ZONE_DOWN 1", "NODES_DOWN 1", "BLOBS_UNKNOWN 2"), cluster.conditions());
     assertEquals(BlobCounts.UNKNOWN, cluster.status().blobs());
     assertTrue(StatusPage.text(cluster.status()).contains("too few copies or shards: unknown\n"));
-    assertTrue(StatusPage.json(cluster.status()).contains("\"lost\":null"));
+    assertTrue(WireJson.text(cluster.status()).contains("\"lost\":null"));
     assertEquals(List.of("a"), counters());
 
     cluster.counted(18, 0, 0, Map.of("c", 18L));
@@ -222,7 +223,7 @@ final class ConditionsTest {
   }
 
   private static <T> T again(T value, Class<T> type) {
-    return StatusPage.parse(StatusPage.json(value).getBytes(StandardCharsets.UTF_8), type);
+    return WireJson.parse(WireJson.bytes(value), type);
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.peer.level.Levels;
+import coffer.node.peer.route.WireJson;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -26,9 +27,9 @@ final class ConversionTest {
 
   @Test
   void documentSaysDoneOnceAllNodesHaveAnsweredSo() {
-    var json = StatusPage.json(cluster.status());
+    var json = WireJson.text(cluster.status());
     assertTrue(json.replaceAll("\\s", "").contains("\"conversion\":{\"done\":true,"), json);
-    var parsed = StatusPage.parse(json.getBytes(StandardCharsets.UTF_8), ClusterStatus.class);
+    var parsed = WireJson.parse(json.getBytes(StandardCharsets.UTF_8), ClusterStatus.class);
     assertEquals(new Conversion(true, List.of()), parsed.conversion());
   }
 

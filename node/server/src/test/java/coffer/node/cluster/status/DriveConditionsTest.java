@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.peer.route.WireJson;
 import coffer.node.storage.drive.DriveStatus;
 import coffer.node.storage.drive.DriveStatus.State;
 import java.nio.charset.StandardCharsets;
@@ -102,11 +103,11 @@ final class DriveConditionsTest {
   @Test
   void jsonHidesThePathOfTheDataFolderAndTheTextOfErrors() {
     give(drive(0, State.FAILING, "/mnt/0/chunks: I/O error", 1, ""), drive(1, State.SERVING));
-    var json = StatusPage.json(cluster.status());
+    var json = WireJson.text(cluster.status());
     assertFalse(json.contains("/mnt/0"), json);
     assertEquals(
         cluster.status(),
-        StatusPage.parse(json.getBytes(StandardCharsets.UTF_8), ClusterStatus.class));
+        WireJson.parse(json.getBytes(StandardCharsets.UTF_8), ClusterStatus.class));
   }
 
   @Test

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.node.peer.PeerHandler.Answer;
 import coffer.node.peer.PeerRefusal;
 import coffer.node.peer.Responders;
+import coffer.node.peer.route.WireJson;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -114,7 +115,7 @@ final class OwnReportTest {
   }
 
   private static NodeStatus parse(byte[] json) {
-    return StatusPage.parse(json, NodeStatus.class);
+    return WireJson.parse(json, NodeStatus.class);
   }
 
   @Test

@@ -9,6 +9,7 @@ import coffer.node.peer.FakePeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerPath;
+import coffer.node.peer.route.WireJson;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -59,7 +60,7 @@ final class ReachabilityTest {
   }
 
   private byte[] json(String id) {
-    return StatusPage.json(report(id)).getBytes(StandardCharsets.UTF_8);
+    return WireJson.text(report(id)).getBytes(StandardCharsets.UTF_8);
   }
 
   private void run(int seconds) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.peer.route.WireJson;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,7 @@ final class SettingDigestsTest {
     assertEquals(
         "The nodes differ in accounts (on zc/c), sign-on (on zc/c).",
         status.conditions().getFirst().summary());
-    assertFalse(digests.byName().values().stream().anyMatch(StatusPage.json(status)::contains));
+    assertFalse(digests.byName().values().stream().anyMatch(WireJson.text(status)::contains));
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.config.StartException;
 import coffer.node.peer.ReleasedMessages;
+import coffer.node.peer.route.WireJson;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -24,10 +25,10 @@ final class StatusPageTest {
     try (var in = StatusPageTest.class.getResourceAsStream("/status-0.5.0/" + name + ".json")) {
       released = Objects.requireNonNull(in).readAllBytes();
     }
-    var status = StatusPage.parse(released, type);
+    var status = WireJson.parse(released, type);
     var json = new JsonMapper();
     ReleasedMessages.assertKept(
-        name, json.readTree(released), json.readTree(StatusPage.json(status)));
+        name, json.readTree(released), json.readTree(WireJson.text(status)));
     return status;
   }
 

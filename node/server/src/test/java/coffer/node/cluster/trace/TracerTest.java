@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.admin.AdminException;
-import coffer.node.cluster.status.StatusPage;
+import coffer.node.peer.route.WireJson;
 import coffer.stage.RequestScope;
 import coffer.stage.Span;
 import coffer.stage.Step;
@@ -173,7 +173,7 @@ final class TracerTest {
         text(List.of(event)).getFirst().endsWith("/\\u{1b}[2J\\u{a}\\u{9b}\\u{202e}\\u{7f}ü"));
     var json = TraceText.json(event);
     assertTrue(json.chars().allMatch(unit -> unit >= ' ' && unit < 0x7f), json);
-    assertEquals(event, StatusPage.parse(json.getBytes(StandardCharsets.UTF_8), TraceEvent.class));
+    assertEquals(event, WireJson.parse(json.getBytes(StandardCharsets.UTF_8), TraceEvent.class));
   }
 
   private static LatencyReport.Calls calls(String name, double meanMs) {
