@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.StatusPage;
-import coffer.node.cluster.status.Tolerance;
 import coffer.node.config.DataFolder;
+import coffer.node.peer.placement.Tolerance;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;

@@ -5,7 +5,7 @@ import coffer.node.cluster.status.Activity;
 import coffer.node.cluster.status.ActivityText;
 import coffer.node.cluster.status.CanFail;
 import coffer.node.cluster.status.ClusterStatus;
-import coffer.node.cluster.status.Tolerance;
+import coffer.node.peer.placement.Tolerance;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -136,10 +136,10 @@ final class LayoutText {
   }
 
   private static String planned(LayoutReport.OfScope scope) {
-    var blobs = scope.survives();
+
     return "  survives  %s\n            once all blobs are in place%s\n"
         .formatted(
-            loss(new Tolerance(blobs.zone() ? 1 : 0, blobs.nodes(), blobs.drives())),
+            loss(scope.survives().tolerance()),
             scope.layout().nodes().size() > 1 ? ", and while a majority of the voters runs" : "");
   }
 

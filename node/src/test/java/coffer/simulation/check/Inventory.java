@@ -1,9 +1,9 @@
 package coffer.simulation.check;
 
-import coffer.node.cluster.status.Tolerance;
 import coffer.node.peer.placement.Code;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Scope;
+import coffer.node.peer.placement.Tolerance;
 import coffer.node.storage.disk.Disk;
 import coffer.node.storage.drive.Drives;
 import coffer.simulation.cluster.SimulatedNode;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.cluster.status.Tolerance;
 import coffer.node.peer.placement.Code;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Scope;
+import coffer.node.peer.placement.Tolerance;
 import coffer.simulation.check.Inventory.Piece;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package coffer.simulation.fault;
 
-import coffer.node.cluster.status.Tolerance;
 import coffer.node.index.IndexNode;
 import coffer.node.index.log.LogPeer;
 import coffer.node.index.record.Garbage;
+import coffer.node.peer.placement.Tolerance;
 import coffer.simulation.check.Objections;
 import coffer.simulation.cluster.SimulatedCluster;
 import coffer.simulation.cluster.SimulatedNode;

@@ -1,12 +1,16 @@
 package coffer.node.planner;
 
+import coffer.node.peer.placement.Code;
 import coffer.node.peer.placement.Layout;
 import coffer.node.peer.placement.Partitions;
 import coffer.node.peer.placement.SlotTable;
+import coffer.node.peer.placement.TableMargin;
+import coffer.node.peer.placement.Tolerance;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * What a layout offers once its data has moved. Sizes assume that large blobs make up the bytes.
@@ -22,8 +26,8 @@ public record Outlook(
     long usableBytes,
     long strandedBytes,
     double rawPerByte,
-    Survival copies,
-    Optional<Survival> shards) {
+    Tolerance copies,
+    Optional<Tolerance> shards) {
 
   public static Outlook of(Layout layout, Topology topology) {
     int needed = needed(layout);
@@ -32,8 +36,21 @@ public record Outlook(
         Math.round(fill.usable),
         Math.max(0, topology.capacityBytes() - Math.round(fill.usable * fill.load)),
         (double) bulk(layout).width() / needed,
-        Survival.of(layout.copies(), 1, topology),
-        layout.shards().map(shards -> Survival.of(shards.table(), needed, topology)));
+        tolerance(layout.copies(), Optional.empty(), topology),
+        layout
+            .shards()
+            .map(shards -> tolerance(shards.table(), Optional.of(shards.code()), topology)));
+  }
+
+  /** Slots without a working drive count as lost already. */
+  private static Tolerance tolerance(SlotTable table, Optional<Code> code, Topology topology) {
+    var drives =
+        topology.nodes().stream()
+            .filter(node -> node.state() != Topology.State.OUT)
+            .collect(Collectors.toMap(Topology.Node::id, Topology.Node::workingDrives));
+    var zones =
+        topology.nodes().stream().collect(Collectors.toMap(Topology.Node::id, Topology.Node::zone));
+    return new TableMargin(code, drives, zones).answer(table).all().tolerance();
   }
 
   /** Only {@link #usableBytes()}, which is much cheaper than the whole outlook. */
@@ -60,8 +77,8 @@ public record Outlook(
     return new Fill(load > 0 ? usable : 0, load);
   }
 
-  /** What all blobs survive. */
-  public Survival survives() {
+  /** What all blobs survive. The index has its own need: a majority of its voters. */
+  public Tolerance survives() {
     return shards.map(copies::and).orElse(copies);
   }
 

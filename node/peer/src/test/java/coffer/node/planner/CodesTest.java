@@ -59,8 +59,10 @@ final class CodesTest {
     assertEquals(code, text(layout.code()));
     assertEquals(copies, layout.copies().width());
     var outlook = Outlook.of(layout, topology);
-    assertEquals(
-        new Survival(lostDrives, lostNodes, lostZone), outlook.shards().orElse(outlook.copies()));
+    var large = outlook.shards().orElse(outlook.copies());
+    assertEquals(lostDrives, large.drives());
+    assertEquals(lostNodes, large.nodes());
+    assertEquals(lostZone, large.zones() > 0);
     assertEquals(0, outlook.strandedBytes() * 1000 / topology.capacityBytes());
   }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.Layout;
 import coffer.node.peer.placement.Scope;
+import coffer.node.peer.placement.Tolerance;
 import coffer.node.planner.Movement.Flow;
 import coffer.node.planner.Topology.State;
 import java.util.List;
@@ -23,7 +24,7 @@ final class OutlookTest {
     assertEquals(5 * DRIVE_BYTES, outlook.usableBytes());
     assertEquals(3 * DRIVE_BYTES, outlook.strandedBytes());
     assertEquals(1.8, outlook.rawPerByte());
-    assertEquals(new Survival(2, 1, true), outlook.survives());
+    assertEquals(new Tolerance(1, 1, 2), outlook.survives());
   }
 
   @Test
@@ -44,10 +45,10 @@ final class OutlookTest {
   void slotsWithoutDriveCountAsLost() {
     var layout = plan(three, Coding.AUTOMATIC);
     var shortOfOne = Topologies.changing(three, "a0", node -> Topologies.working(node, 2));
-    assertEquals(Optional.of(new Survival(3, 1, true)), Outlook.of(layout, shortOfOne).shards());
+    assertEquals(Optional.of(new Tolerance(1, 1, 3)), Outlook.of(layout, shortOfOne).shards());
     for (var without :
         List.of(three.with(Set.of("a0"), State.OUT), Topologies.minus(three, "a0"))) {
-      assertEquals(new Survival(1, 0, false), Outlook.of(layout, without).survives());
+      assertEquals(new Tolerance(0, 0, 1), Outlook.of(layout, without).survives());
     }
   }
 

@@ -78,6 +78,11 @@ public record Margin(
     return vital.keySet();
   }
 
+  /** The failures that the blobs survive, if no drive holds two pieces of one. */
+  public Tolerance tolerance() {
+    return new Tolerance(zones, nodes, pieces);
+  }
+
   /** That of the blobs of both. */
   public Margin and(Margin other) {
     var byNode = new HashMap<>(piecesByNode);

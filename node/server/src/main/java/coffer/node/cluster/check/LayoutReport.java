@@ -1,7 +1,7 @@
 package coffer.node.cluster.check;
 
 import coffer.node.cluster.status.LayoutStatus;
-import coffer.node.planner.Survival;
+import coffer.node.peer.placement.Tolerance;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -33,8 +33,23 @@ public record LayoutReport(
       long usableBytes,
       long strandedBytes,
       double rawPerByte,
-      Survival survives,
+      Survives survives,
       @Nullable Long moveBytes) {}
+
+  /**
+   * A {@link Tolerance} in the fields of {@code coffer layout --json}.
+   *
+   * @param zone whether any one zone may fail
+   */
+  public record Survives(int drives, int nodes, boolean zone) {
+    public static Survives of(Tolerance blobs) {
+      return new Survives(blobs.drives(), blobs.nodes(), blobs.zones() > 0);
+    }
+
+    public Tolerance tolerance() {
+      return new Tolerance(zone ? 1 : 0, nodes, drives);
+    }
+  }
 
   /**
    * @param name as the status names it

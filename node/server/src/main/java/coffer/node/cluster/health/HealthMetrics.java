@@ -6,7 +6,7 @@ import coffer.node.cluster.status.CanFail;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.Condition;
 import coffer.node.cluster.status.ConditionKind;
-import coffer.node.cluster.status.Tolerance;
+import coffer.node.peer.placement.Tolerance;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

@@ -95,7 +95,7 @@ final class Comparison {
         outlook.usableBytes(),
         outlook.strandedBytes(),
         outlook.rawPerByte(),
-        outlook.survives(),
+        LayoutReport.Survives.of(outlook.survives()),
         moved.orElse(null));
   }
 

@@ -1,5 +1,6 @@
 package coffer.node.cluster.status;
 
+import coffer.node.peer.placement.Tolerance;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -7,6 +7,7 @@ import coffer.node.peer.Member;
 import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.Margin;
 import coffer.node.peer.placement.Scope;
+import coffer.node.peer.placement.Tolerance;
 import coffer.node.storage.drive.DriveStatus.State;
 import java.util.ArrayList;
 import java.util.Collection;

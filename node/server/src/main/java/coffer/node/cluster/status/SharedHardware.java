@@ -2,6 +2,7 @@ package coffer.node.cluster.status;
 
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.Margin;
+import coffer.node.peer.placement.Tolerance;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

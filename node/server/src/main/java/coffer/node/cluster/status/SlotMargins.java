@@ -7,6 +7,7 @@ import coffer.node.peer.placement.Margin;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.placement.Slot;
 import coffer.node.peer.placement.SlotTable;
+import coffer.node.peer.placement.TableMargin;
 import coffer.node.storage.drive.DriveStatus;
 import java.util.HashMap;
 import java.util.Map;
@@ -49,7 +50,8 @@ final class SlotMargins {
     return shards
         .table()
         .find(inReach(shards.table(), Optional.of(shards.code()), stayingDrives()))
-        .allWritable();
+        .unwritable()
+        .isEmpty();
   }
 
   private ToIntFunction<String> stayingDrives() {
@@ -66,21 +68,21 @@ final class SlotMargins {
           1);
     }
     var copies = layout.get().copies();
-    var margin = copies.find(inReach(copies, Optional.empty(), drives)).margin();
+    var margin = copies.find(inReach(copies, Optional.empty(), drives)).writable();
     return layout
         .get()
         .shards()
         .map(
             shards ->
                 shards.table().find(inReach(shards.table(), Optional.of(shards.code()), drives)))
-        .map(coded -> margin.and(coded.margin()))
+        .map(coded -> margin.and(coded.writable()))
         .orElse(margin);
   }
 
-  private SlotsInReach inReach(SlotTable table, Optional<Code> code, ToIntFunction<String> drives) {
+  private TableMargin inReach(SlotTable table, Optional<Code> code, ToIntFunction<String> drives) {
     var usable = new HashMap<>(table.find(new MostSlots()));
     usable.replaceAll((node, slots) -> Math.min(slots, drives.applyAsInt(node)));
-    return new SlotsInReach(code, usable, zones);
+    return new TableMargin(code, usable, zones);
   }
 
   /** By node, the most slots that it has for one blob. */

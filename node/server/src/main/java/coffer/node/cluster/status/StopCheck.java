@@ -5,6 +5,7 @@ import coffer.node.cluster.topology.VoterPolicy;
 import coffer.node.config.StartException;
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.Scope;
+import coffer.node.peer.placement.Tolerance;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -7,7 +7,7 @@ import coffer.node.cluster.status.BlobCounts;
 import coffer.node.cluster.status.CanFail;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.Condition;
-import coffer.node.cluster.status.Tolerance;
+import coffer.node.peer.placement.Tolerance;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

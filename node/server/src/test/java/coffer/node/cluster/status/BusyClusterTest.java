@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.node.cluster.census.Census;
 import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.Scope;
+import coffer.node.peer.placement.Tolerance;
 import coffer.node.peer.route.WireJson;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;

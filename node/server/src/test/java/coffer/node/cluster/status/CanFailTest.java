@@ -17,6 +17,7 @@ import coffer.node.peer.placement.Layout;
 import coffer.node.peer.placement.Margin;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.placement.SlotTable;
+import coffer.node.peer.placement.Tolerance;
 import coffer.node.peer.route.WireJson;
 import coffer.node.storage.drive.DriveStatus.State;
 import java.nio.charset.StandardCharsets;

@@ -7,6 +7,7 @@ import coffer.node.cluster.census.Holding;
 import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.Margin;
 import coffer.node.peer.placement.Scope;
+import coffer.node.peer.placement.Tolerance;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

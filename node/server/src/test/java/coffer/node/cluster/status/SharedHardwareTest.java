@@ -8,6 +8,7 @@ import coffer.node.peer.placement.Code;
 import coffer.node.peer.placement.Layout;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.placement.SlotTable;
+import coffer.node.peer.placement.Tolerance;
 import coffer.node.storage.drive.DriveStatus.State;
 import java.util.List;
 import java.util.Optional;

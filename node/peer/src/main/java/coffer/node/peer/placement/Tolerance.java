@@ -1,4 +1,4 @@
-package coffer.node.cluster.status;
+package coffer.node.peer.placement;
 
 import coffer.node.runtime.Count;
 import java.util.ArrayList;
@@ -7,7 +7,7 @@ import java.util.ArrayList;
 public record Tolerance(int zones, int nodes, int drives) {
   public static final Tolerance NONE = new Tolerance(0, 0, 0);
 
-  Tolerance and(Tolerance other) {
+  public Tolerance and(Tolerance other) {
     return new Tolerance(
         Math.min(zones, other.zones), Math.min(nodes, other.nodes), Math.min(drives, other.drives));
   }
