@@ -1,5 +1,6 @@
 package coffer.node.peer;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,5 +41,12 @@ public interface Members {
 
   default Optional<Member> byRaftPeer(String raftPeer) {
     return all().stream().filter(member -> member.raftPeer().equals(raftPeer)).findFirst();
+  }
+
+  /** Orders nodes by the cost of a read: this one, then those of its zone, then the others. */
+  default Comparator<Member> nearestFirst() {
+    var self = self();
+    return Comparator.comparing((Member node) -> !node.nodeId().equals(self.nodeId()))
+        .thenComparing(node -> !node.zone().equals(self.zone()));
   }
 }

@@ -59,7 +59,7 @@ final class BackupCalls {
   private final KeyForBackups ownKey;
   private final RestoreMark mark;
   private final RestoredBuckets buckets;
-  private final PieceSearch search;
+  private final BackupSources search;
   private final GroupHolders groups;
 
   BackupCalls(BackupService.Dependencies node, GarbageHold hold) {
@@ -74,7 +74,7 @@ final class BackupCalls {
     var calls =
         node.others().map(others -> ChunkCalls.over(others.calls())).orElseGet(ChunkCalls::none);
     var view = node.index().view();
-    search = new PieceSearch(new Pieces(node.disk(), calls, view), view);
+    search = new BackupSources(new Pieces(node.disk(), calls, view), view);
   }
 
   /** Frees the room of backups that ended without a word. */

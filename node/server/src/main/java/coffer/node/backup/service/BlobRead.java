@@ -27,12 +27,12 @@ final class BlobRead {
   private int next;
 
   /**
-   * @param everywhere see {@link PieceSearch#sources}
+   * @param everywhere see {@link BackupSources#of}
    */
-  BlobRead(PieceSearch search, Scope scope, Chunk of, boolean everywhere) throws IOException {
+  BlobRead(BackupSources search, Scope scope, Chunk of, boolean everywhere) throws IOException {
     blob = of.blob();
     count = ChunkLayout.chunksFor(of.storedBytes());
-    var sources = search.sources(scope, blob, everywhere);
+    var sources = search.of(scope, blob, everywhere);
     chunks =
         BackupCalls.done(
             BlobChunks.open(search.pieces(), sources, of.storedBytes(), Thread::startVirtualThread),

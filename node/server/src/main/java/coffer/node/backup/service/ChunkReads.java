@@ -21,7 +21,7 @@ public final class ChunkReads {
   /** Requests of clients wait behind so many short chunks at most, or behind one long one. */
   private static final int READS_MAX = 32;
 
-  private final PieceSearch search;
+  private final BackupSources search;
 
   /** The blob that the next call may go on with. */
   private Optional<BlobRead> open = Optional.empty();
@@ -29,7 +29,7 @@ public final class ChunkReads {
   /** Once a blob could not be read, surplus pieces on other nodes are looked for as well. */
   private boolean everywhere;
 
-  ChunkReads(PieceSearch search) {
+  ChunkReads(BackupSources search) {
     this.search = search;
   }
 
@@ -66,7 +66,7 @@ public final class ChunkReads {
             .filter(slot -> slot.piece() instanceof PieceId.Copy)
             .flatMap(slot -> map.member(slot.nodeId()).stream())
             .filter(search.pieces()::usable)
-            .min(search.nearestFirst());
+            .min(search.view().nearestFirst());
     if (chunk.storedBytes() > ChunkLayout.CHUNK_BYTES || nearest.isEmpty()) {
       return CompletableFuture.completedStage(Optional.empty());
     }

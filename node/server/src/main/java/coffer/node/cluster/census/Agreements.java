@@ -5,6 +5,7 @@ import coffer.node.peer.partition.Digest;
 import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.placement.Slot;
+import coffer.node.storage.search.Patience;
 import coffer.stage.Reason;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -29,7 +29,7 @@ public final class ClusterCopies implements NodeCopies {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private static final BodyCodec<List<String>> BLOB_IDS =
-      BodyCodec.lines(Holders.BLOBS_MAX, id -> id, id -> id);
+      BodyCodec.lines(Holdings.BLOBS_MAX, id -> id, id -> id);
 
   private static final BodyCodec<Held> HELD = new BodyCodec<>(Held::encode, Held::decode);
 

@@ -8,6 +8,7 @@ import coffer.node.peer.partition.IncompleteListException;
 import coffer.node.peer.placement.Partitions;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Scope;
+import coffer.node.storage.search.Patience;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -81,13 +82,13 @@ final class Count {
     } catch (IncompleteListException building) {
       told.clear();
       walked.clear();
-      ended = walk(rows.blobs(), holders(Holders.Told.NOTHING), walked, 0);
+      ended = walk(rows.blobs(), holdings(Holdings.Told.NOTHING), walked, 0);
     }
     return ended && listener.isWanted() ? Optional.of(census(1, false)) : Optional.empty();
   }
 
-  private Holders holders(Holders.Told agreed) {
-    return new Holders(nodes, scope, duty.map(), silent(), agreed, patience);
+  private Holdings holdings(Holdings.Told agreed) {
+    return new Holdings(nodes, scope, duty.map(), silent(), agreed, patience);
   }
 
   private List<String> silent() {
@@ -117,10 +118,10 @@ final class Count {
       bulk.or(() -> known.of(partition, agreements.mark(partition)).filter(_ -> large))
           .ifPresentOrElse(tally -> told.put(partition, tally), () -> open.add(partition));
     }
-    var holders = holders(agreements::told);
+    var holdings = holdings(agreements::told);
     long toWalk = open.stream().mapToLong(partition -> all.get(partition).count()).sum();
-    if (!walk(rows.blobsAmong(named), holders, told, 0)
-        || !walk(rows.blobsIn(open), holders, walked, toWalk)) {
+    if (!walk(rows.blobsAmong(named), holdings, told, 0)
+        || !walk(rows.blobsIn(open), holdings, walked, toWalk)) {
       return false;
     }
     for (var tallies : List.of(told, walked)) {
@@ -157,7 +158,7 @@ final class Count {
    * @return false if the basis has changed
    */
   private boolean walk(
-      Pages<BlobRow> pages, Holders holders, Map<Integer, Tally> into, long expected)
+      Pages<BlobRow> pages, Holdings holdings, Map<Integer, Tally> into, long expected)
       throws InterruptedException {
     long seen = 0;
     long start = System.nanoTime();
@@ -165,8 +166,8 @@ final class Count {
       // Before a page: after the last one, it would only hold back the result.
       TimeUnit.NANOSECONDS.sleep(System.nanoTime() - start);
       start = System.nanoTime();
-      add(page.get(), holders, into);
-      if (!holders.silent().equals(Set.copyOf(silent())) || !listener.isWanted()) {
+      add(page.get(), holdings, into);
+      if (!holdings.silent().equals(Set.copyOf(silent())) || !listener.isWanted()) {
         return false;
       }
       seen += page.get().size();
@@ -177,12 +178,12 @@ final class Count {
     return true;
   }
 
-  private void add(List<BlobRow> page, Holders holders, Map<Integer, Tally> into)
+  private void add(List<BlobRow> page, Holdings holdings, Map<Integer, Tally> into)
       throws InterruptedException {
-    var holdings = holders.of(page.stream().map(BlobRow::blobId).toList());
+    var found = holdings.of(page.stream().map(BlobRow::blobId).toList());
     for (int at = 0; at < page.size(); at++) {
       var blob = page.get(at);
-      var holding = holdings.get(at);
+      var holding = found.get(at);
       if (holding.state() != Holding.State.WHOLE && isNeeded(blob, holding)) {
         into.computeIfAbsent(Partitions.of(blob.blobId()), _ -> new Tally())
             .add(holding, 1, verdict);

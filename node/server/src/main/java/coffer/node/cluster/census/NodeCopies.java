@@ -46,7 +46,7 @@ public interface NodeCopies {
   /**
    * What the node knows of its pieces, without reading them.
    *
-   * @param blobIds at most {@link Holders#BLOBS_MAX}
+   * @param blobIds at most {@link Holdings#BLOBS_MAX}
    */
   CompletionStage<Held> pieces(Member node, List<String> blobIds);
 

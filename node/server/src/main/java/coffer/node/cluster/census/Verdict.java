@@ -9,6 +9,8 @@ import coffer.node.peer.placement.Margin;
 import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.placement.Slot;
+import coffer.node.storage.rebuild.PieceSet;
+import coffer.node.storage.rebuild.Stock;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The state of a scope's blobs, from their sound pieces. Each {@link Form} is judged alone: a copy
- * and a shard may share a drive, so they do not add up. Pure.
+ * The state of a scope's blobs, from their sound pieces. Each {@link PieceSet} is judged alone: a
+ * copy and a shard may share a drive, so they do not add up. Pure.
  */
 public final class Verdict {
   private final ClusterMap map;
@@ -65,7 +67,7 @@ public final class Verdict {
    */
   State of(String blobId, List<Slot> slots, List<Slot> sound, boolean unasked) {
     var forms = forms(slots, sound);
-    int spare = forms.stream().mapToInt(Form::spare).max().orElse(-1);
+    int spare = forms.stream().mapToInt(PieceSet::spare).max().orElse(-1);
     if (spare < 0) {
       return unasked ? State.UNAVAILABLE : State.LOST;
     }
@@ -89,7 +91,7 @@ public final class Verdict {
     if (map.layout(scope).isEmpty()) {
       return State.MISPLACED;
     }
-    var planned = Stream.of(slots, copies).flatMap(all -> Form.of(all).stream()).toList();
+    var planned = Stream.of(slots, copies).flatMap(all -> new Stock(all).forms().stream()).toList();
     // A complete set of shards may be that of a weaker code, from before the store has grown.
     if (planned.stream().allMatch(plan -> spare < plan.spare())) {
       return State.DEGRADED;
@@ -100,7 +102,7 @@ public final class Verdict {
   }
 
   /** Whether it survives as many nodes and zones as the weakest of the planned forms. */
-  private boolean isSpreadLike(Form form, List<Form> planned) {
+  private boolean isSpreadLike(PieceSet form, List<PieceSet> planned) {
     var own = margin(form);
     var plans = planned.stream().map(this::margin).toList();
     return plans.stream().anyMatch(plan -> own.nodes() >= plan.nodes())
@@ -118,13 +120,14 @@ public final class Verdict {
     return blob.readOnly().isEmpty() ? margin : margin.and(Margin.atMost(0));
   }
 
-  private Margin margin(Form form) {
+  private Margin margin(PieceSet form) {
     return form.margin(node -> zones.getOrDefault(node, node));
   }
 
   /** Of a shard that several nodes have, the one in its slot counts. */
-  private static List<Form> forms(List<Slot> slots, List<Slot> sound) {
-    return Form.of(
-        sound.stream().sorted(Comparator.comparing(slot -> !slots.contains(slot))).toList());
+  private static List<PieceSet> forms(List<Slot> slots, List<Slot> sound) {
+    return new Stock(
+            sound.stream().sorted(Comparator.comparing(slot -> !slots.contains(slot))).toList())
+        .forms();
   }
 }

@@ -18,15 +18,15 @@
  *   <li>The census deletes and moves nothing. At most it asks a node to read a piece again, and
  *       {@code coffer.node.storage.repair} acts on the result.
  *   <li>A blob counts as readable only with one sound copy, or k different sound shards of one
- *       code. Copies and shards are not added up ({@link Verdict}, {@code Form}, G5a).
+ *       code. Copies and shards are not added up ({@link Verdict}, {@code PieceSet}, G5a).
  *       <em>Sound</em> means complete and not known to be damaged: a count does not read the data.
  *   <li>An unreadable blob counts as lost only if all drives and all nodes, apart from joining
- *       ones, have answered. Otherwise it is unavailable ({@link Holders}, {@link Verdict}, G5a).
+ *       ones, have answered. Otherwise it is unavailable ({@link Holdings}, {@link Verdict}, G5a).
  *   <li>Before a blob counts as unreadable, the nodes are asked a second time, since a piece that
- *       moves can be missed at both ends ({@link Holders}). Its row is read again too, since its
+ *       moves can be missed at both ends ({@link Holdings}). Its row is read again too, since its
  *       object may have been deleted ({@code Count}).
  *   <li>A blob that is readable only with the help of read-only drives counts as at risk, however
- *       many pieces these hold ({@link Holders}).
+ *       many pieces these hold ({@link Holdings}).
  *   <li>Digests stand in for questions about single blobs only where the answering node has the
  *       same members, layout and list of blobs as the counting node ({@link OwnShare}, {@link
  *       ShareQuestion}, G5). A node without a replica of the group may have a newer list.
@@ -40,7 +40,7 @@
  * <p>Begin with {@link Census}, the result, and {@link Verdict}, which gives one blob its state.
  * {@link CensusTaker} repeats a {@code Count} for as long as {@code CensusDuties} in the package
  * {@code status} gives this node the duty. A count first compares digests through {@code
- * Agreements}, and then has {@link Holders} ask about the remaining blobs. {@link ClusterCopies}
+ * Agreements}, and then has {@link Holdings} ask about the remaining blobs. {@link ClusterCopies}
  * carries the questions between nodes, and {@link OwnCopies} answers them.
  */
 @NullMarked

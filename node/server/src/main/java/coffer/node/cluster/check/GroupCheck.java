@@ -1,8 +1,8 @@
 package coffer.node.cluster.check;
 
 import coffer.kms.envelope.SealedKey;
-import coffer.node.cluster.census.Holders;
 import coffer.node.cluster.census.Holding;
+import coffer.node.cluster.census.Holdings;
 import coffer.node.cluster.check.CheckEvent.Cause;
 import coffer.node.index.GroupRows;
 import coffer.node.index.GroupRows.BlobRow;
@@ -27,7 +27,7 @@ final class GroupCheck {
   private static final long PROGRESS_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final GroupRows rows;
-  private final Holders holders;
+  private final Holdings holdings;
   private final Predicate<SealedKey> keyGone;
   private final Question.Check question;
   private final CheckEvent.Sink sink;
@@ -39,13 +39,13 @@ final class GroupCheck {
 
   GroupCheck(
       GroupRows rows,
-      Holders holders,
+      Holdings holdings,
       Predicate<SealedKey> keyGone,
       Question.Check question,
       CheckEvent.Sink sink) {
     this.keyGone = keyGone;
     this.rows = rows;
-    this.holders = holders;
+    this.holdings = holdings;
     this.question = question;
     this.sink = sink;
   }
@@ -109,7 +109,7 @@ final class GroupCheck {
       throws IOException, InterruptedException {
     var blobIds =
         versions.stream().flatMap(one -> one.blobs().stream()).map(BlobRow::blobId).toList();
-    var holdings = holders.of(blobIds).iterator();
+    var found = holdings.of(blobIds).iterator();
     for (var version : versions) {
       var causes = new TreeSet<Cause>();
       if (version.damaged()) {
@@ -119,7 +119,7 @@ final class GroupCheck {
         causes.add(Cause.KEY_DELETED);
       }
       for (var blob : version.blobs()) {
-        cause(blob, holdings.next()).ifPresent(causes::add);
+        cause(blob, found.next()).ifPresent(causes::add);
       }
       if (!causes.isEmpty()) {
         sink.accept(
@@ -142,8 +142,8 @@ final class GroupCheck {
     if (readable || !rows.refersTo(blob)) {
       return Optional.empty();
     }
-    holders.tell(holding.lacking());
-    return Optional.of(holders.anyUnasked() ? Cause.UNAVAILABLE : Cause.LOST);
+    holdings.tell(holding.lacking());
+    return Optional.of(holdings.anyUnasked() ? Cause.UNAVAILABLE : Cause.LOST);
   }
 
   /** Reads all pieces, and tells the nodes whose piece is not what they thought. */
@@ -151,14 +151,14 @@ final class GroupCheck {
     var pieces = Stream.concat(known.readable().stream(), known.damaged().stream()).toList();
     var reads = new PieceReads(pieces, blob.storedBytes());
     for (int chunk = 0; reads.isReadable() && chunk < reads.chunks(); chunk++) {
-      reads.read(chunk, holders::verify);
+      reads.read(chunk, holdings::verify);
       long left = blob.storedBytes() - (long) chunk * BlobStore.CHUNK_BYTES;
       bytes += pieces.isEmpty() ? 0 : Math.min(left, BlobStore.CHUNK_BYTES);
       reportIfDue();
     }
     // Repair knows the slots that a moving blob has yet to fill.
     var lacking = known.state() == Holding.State.MOVING ? List.<Slot>of() : known.lacking();
-    holders.tell(
+    holdings.tell(
         Stream.concat(pieces.stream(), lacking.stream())
             .distinct()
             .filter(piece -> reads.isBad(piece) == known.readable().contains(piece))

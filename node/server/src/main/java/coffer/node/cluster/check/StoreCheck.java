@@ -1,7 +1,7 @@
 package coffer.node.cluster.check;
 
 import coffer.kms.envelope.SealedKey;
-import coffer.node.cluster.census.Holders;
+import coffer.node.cluster.census.Holdings;
 import coffer.node.cluster.census.NodeCopies;
 import coffer.node.folder.mirror.MirrorCheck;
 import coffer.node.folder.mirror.Mirrors;
@@ -174,8 +174,8 @@ public final class StoreCheck {
       throws IOException {
     try {
       for (var rows : own) {
-        var holders = new Holders(copies, rows.scope(), members.map(), List.of());
-        new GroupCheck(rows, holders, keyGone, question, sink).run();
+        var holdings = new Holdings(copies, rows.scope(), members.map(), List.of());
+        new GroupCheck(rows, holdings, keyGone, question, sink).run();
       }
     } catch (InterruptedException stopping) {
       Thread.currentThread().interrupt();

@@ -43,8 +43,8 @@ final class ChunkReadsTest implements ClusterView {
   private final MemoryLocalBlobs disk = new MemoryLocalBlobs(Clock.systemUTC());
   private final ClusterMap map =
       new ClusterMap(all(), Set.of(), Map.of(REGION, Layout.alone(1, "a", 3, Optional.of(CODE))));
-  private final PieceSearch search =
-      new PieceSearch(new Pieces(disk, ChunkCalls.none(), this), this);
+  private final BackupSources search =
+      new BackupSources(new Pieces(disk, ChunkCalls.none(), this), this);
   private final ChunkReads reads = new ChunkReads(search);
 
   @Override

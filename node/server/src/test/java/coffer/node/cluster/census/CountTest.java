@@ -11,6 +11,7 @@ import coffer.node.peer.Member;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.Partitions;
 import coffer.node.storage.MemoryCluster;
+import coffer.node.storage.search.Patience;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -247,7 +247,7 @@ public final class Counting implements AutoCloseable {
             .collect(Collectors.toSet());
     var questions = new Questions();
     var expected = new Tally();
-    new Holders(questions, REGION, duty.map(), silent)
+    new Holdings(questions, REGION, duty.map(), silent)
         .of(blobs)
         .forEach(one -> expected.add(one, 1, new Verdict(duty.map(), REGION)));
     asked.clear();

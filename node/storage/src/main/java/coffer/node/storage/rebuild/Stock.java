@@ -18,9 +18,16 @@ public record Stock(List<Slot> held) {
     return new Stock(sources.stream().map(Source::slot).toList());
   }
 
+  /**
+   * The copies, and the shards of each code. Of a shard that several nodes have, the first counts.
+   */
+  public List<PieceSet> forms() {
+    return PieceSet.of(held);
+  }
+
   /** How many more pieces the blob can lose; negative if it cannot be read. */
   public int spare() {
-    return held.stream().mapToInt(slot -> spareLike(slot.piece())).max().orElse(-1);
+    return forms().stream().mapToInt(PieceSet::spare).max().orElse(-1);
   }
 
   public boolean readable() {
@@ -29,10 +36,12 @@ public record Stock(List<Slot> held) {
 
   /** As {@link #spare}, counting only copies, or only the distinct shards of the piece's code. */
   public int spareLike(PieceId piece) {
-    return switch (piece) {
-      case PieceId.Copy _ -> copies() - 1;
-      case PieceId.Shard shard -> shards(shard.code()).size() - shard.code().data();
-    };
+    var code = PieceSet.codeOf(piece);
+    return forms().stream()
+        .filter(form -> form.code().equals(code))
+        .findAny()
+        .orElseGet(() -> new PieceSet(code, List.of()))
+        .spare();
   }
 
   public int copies() {

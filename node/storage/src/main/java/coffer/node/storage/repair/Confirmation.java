@@ -5,9 +5,9 @@ import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Slot;
 import coffer.node.storage.ShardSums;
 import coffer.node.storage.rebuild.Surplus;
-import coffer.node.storage.repair.Holders.Located;
 import coffer.node.storage.repair.RepairHandler.Question;
 import coffer.node.storage.repair.RepairHandler.Word;
+import coffer.node.storage.repair.RepairSources.Located;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 final class Confirmation {
   private static final Logger LOG = LoggerFactory.getLogger(Confirmation.class);
 
-  private final Holders holders;
+  private final RepairSources sources;
   private final RepairCalls calls;
   private final AtomicBoolean warned = new AtomicBoolean();
 
@@ -51,8 +51,8 @@ final class Confirmation {
     }
   }
 
-  Confirmation(Holders holders, RepairCalls calls) {
-    this.holders = holders;
+  Confirmation(RepairSources sources, RepairCalls calls) {
+    this.sources = sources;
     this.calls = calls;
   }
 
@@ -62,9 +62,10 @@ final class Confirmation {
    * @param rule the test that the caller will apply to the evidence. Confirming reads the footer of
    *     each shard, so nothing is confirmed for a blob whose pieces would fail the rule anyway
    */
-  List<Evidence> of(List<BlobPieces> surplus, ClusterMap map, BiPredicate<Evidence, PieceId> rule) {
+  List<Evidence> of(List<BlobPieces> surplus, ClusterMap map, BiPredicate<Evidence, PieceId> rule)
+      throws InterruptedException {
     var located =
-        holders.locate(surplus, any -> false).stream().map(found -> filled(found, map)).toList();
+        sources.locate(surplus, any -> false).stream().map(found -> filled(found, map)).toList();
     var questions = new HashMap<String, List<Question>>();
     for (var blob : located) {
       if (blob.surplus().stream().anyMatch(piece -> rule.test(blob, piece))) {

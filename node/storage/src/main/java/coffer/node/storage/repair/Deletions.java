@@ -82,7 +82,7 @@ final class Deletions {
   }
 
   /** Looks at all surplus pieces, if it is time to. Blocks. */
-  void run() {
+  void run() throws InterruptedException {
     var begun = clock.instant();
     var share = Share.of(node.view());
     if (partitions.isEmpty()
@@ -131,12 +131,12 @@ final class Deletions {
         && !share.map().out().contains(share.node().nodeId());
   }
 
-  private void walk(Differences found, Share share) {
+  private void walk(Differences found, Share share) throws InterruptedException {
     var page = new ArrayList<BlobPieces>();
     for (int partition : List.copyOf(partitions)) {
       for (var blob : surplus(found, partition, share)) {
         page.add(blob);
-        if (page.size() == Holders.PAGE && !delete(page, share)) {
+        if (page.size() == RepairSources.PAGE && !delete(page, share)) {
           return;
         }
       }
@@ -163,7 +163,7 @@ final class Deletions {
   }
 
   /** Deletes what may go, and empties the page; false if the round is out of date. */
-  private boolean delete(List<BlobPieces> page, Share share) {
+  private boolean delete(List<BlobPieces> page, Share share) throws InterruptedException {
     var blobs = page.stream().filter(blob -> !node.local().isOpen(blob.blobId())).toList();
     page.clear();
     own.withdrawing(

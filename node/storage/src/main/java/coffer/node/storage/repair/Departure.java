@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.stream.Gatherers;
@@ -71,10 +72,15 @@ final class Departure {
     synchronized (this) {
       latestWaits = false;
     }
-    return count();
+    try {
+      return count();
+    } catch (InterruptedException stopping) {
+      Thread.currentThread().interrupt();
+      throw new CompletionException(stopping);
+    }
   }
 
-  private long count() {
+  private long count() throws InterruptedException {
     var catalogue = node.local().catalogue();
     var share = Share.of(node.view());
     if (!node.list().complete() || !catalogue.complete() || hasSlots(share)) {
@@ -101,7 +107,7 @@ final class Departure {
         .anyMatch(table -> table.nodes().contains(share.node().nodeId()));
   }
 
-  private long count(Differences found, ClusterMap map) {
+  private long count(Differences found, ClusterMap map) throws InterruptedException {
     var page = new ArrayList<BlobPieces>();
     long unmoved = 0;
     int partition = from;
@@ -111,12 +117,11 @@ final class Departure {
         page.addAll(BlobPieces.of(found.in(partition), Difference.Kind.SURPLUS));
       }
       partition++;
-      if (page.size() >= Holders.PAGE || partition == Partitions.COUNT) {
-        long lacking =
-            page.stream()
-                .gather(Gatherers.windowFixed(Holders.PAGE))
-                .mapToLong(some -> unmoved(some, map))
-                .sum();
+      if (page.size() >= RepairSources.PAGE || partition == Partitions.COUNT) {
+        long lacking = 0;
+        for (var some : page.stream().gather(Gatherers.windowFixed(RepairSources.PAGE)).toList()) {
+          lacking += unmoved(some, map);
+        }
         from = unmoved == 0 && lacking > 0 ? first : from;
         unmoved += lacking;
         first = partition;
@@ -129,7 +134,7 @@ final class Departure {
     return unmoved;
   }
 
-  private long unmoved(List<BlobPieces> page, ClusterMap map) {
+  private long unmoved(List<BlobPieces> page, ClusterMap map) throws InterruptedException {
     long unmoved = 0;
     var lost = new ArrayList<Scope>();
     for (var blob : confirmation.of(page, map, Confirmation.Evidence::isHandedOn)) {

@@ -138,16 +138,16 @@ public final class Healing implements DamageReports, AutoCloseable {
     var local = parts.local();
     schedule = new ComparisonSchedule(routine, settings.quiet(), clock);
     var pieces = new Pieces(local, parts.calls(), view);
-    var holders = new Holders(pieces, view);
+    var sources = new RepairSources(pieces, view);
     notices = new BlobNotices(view, parts.peers());
     handler = new RepairHandler(local, view, parts.copies());
     var calls = new RepairCalls(parts.peers(), view, handler);
-    var confirmation = new Confirmation(holders, calls);
+    var confirmation = new Confirmation(sources, calls);
     deletions = new Deletions(parts, confirmation, handler, schedule, clock);
     var rebuilder = new Rebuilder(local, pieces, parts.throttle(), workers, calls::doubt);
     var outcomes = new Outcomes(shortfall, schedule, clock, this::built);
     var tasks =
-        new Tasks(parts, holders, calls, new ShardRescue(parts, rebuilder, outcomes, clock));
+        new Tasks(parts, sources, calls, new ShardRescue(parts, rebuilder, outcomes, clock));
     repairs =
         new Repairs(
             new Repairs.Parts(local, tasks, rebuilder, shortfall, outcomes),
@@ -313,7 +313,11 @@ public final class Healing implements DamageReports, AutoCloseable {
   void tick() {
     followUp();
     compare();
-    deletions.run();
+    try {
+      deletions.run();
+    } catch (InterruptedException stopping) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   private void followUp() {

@@ -204,12 +204,18 @@ final class RepairHandler {
   }
 
   /** Confirms none of these pieces while the work runs. For one thread. */
-  void withdrawing(List<String> pieceIds, Runnable work) {
+  void withdrawing(List<String> pieceIds, Withdrawal work) throws InterruptedException {
     withdrawn.addAll(pieceIds);
     try {
       work.run();
     } finally {
       withdrawn.clear();
     }
+  }
+
+  /** The work for which pieces are withdrawn. */
+  @FunctionalInterface
+  interface Withdrawal {
+    void run() throws InterruptedException;
   }
 }

@@ -113,7 +113,7 @@ final class RepairPass {
    * pages whether it is out of date.
    */
   private boolean runDeferred(BooleanSupplier outdated) throws InterruptedException {
-    for (var some : deferred.stream().gather(Gatherers.windowFixed(Holders.PAGE)).toList()) {
+    for (var some : deferred.stream().gather(Gatherers.windowFixed(RepairSources.PAGE)).toList()) {
       if (outdated.getAsBoolean()) {
         return false;
       }
@@ -132,7 +132,7 @@ final class RepairPass {
       }
       for (var blob : BlobPieces.of(differences, Difference.Kind.MISSING)) {
         page.add(blob);
-        if (page.size() == Holders.PAGE) {
+        if (page.size() == RepairSources.PAGE) {
           work(page);
           if (outdated.getAsBoolean()) {
             return false;

@@ -118,7 +118,7 @@ final class Repairs {
 
   private void drainPage() {
     var page = new ArrayList<Report>();
-    reported.drainTo(page, Holders.PAGE);
+    reported.drainTo(page, RepairSources.PAGE);
     var claimed = new HashSet<String>();
     page.forEach(report -> claimed.addAll(report.blob().texts()));
     work(claimed, () -> build(ofReports(page, claimed)));

@@ -8,7 +8,7 @@ import coffer.node.storage.rebuild.Rebuilder;
 import coffer.node.storage.rebuild.Source;
 import coffer.node.storage.rebuild.Stock;
 import coffer.node.storage.rebuild.WrongRebuildException;
-import coffer.node.storage.repair.Holders.Located;
+import coffer.node.storage.repair.RepairSources.Located;
 import coffer.stage.Reason;
 import java.time.Duration;
 import java.time.Instant;

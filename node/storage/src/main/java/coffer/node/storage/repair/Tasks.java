@@ -9,7 +9,7 @@ import coffer.node.storage.rebuild.Plan;
 import coffer.node.storage.rebuild.Rebuilder;
 import coffer.node.storage.rebuild.Source;
 import coffer.node.storage.rebuild.Stock;
-import coffer.node.storage.repair.Holders.Located;
+import coffer.node.storage.repair.RepairSources.Located;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Tasks {
   private final Healing.Parts node;
-  private final Holders holders;
+  private final RepairSources sources;
   private final RepairCalls calls;
   private final ShardRescue rescue;
 
@@ -77,9 +77,9 @@ final class Tasks {
     }
   }
 
-  Tasks(Healing.Parts node, Holders holders, RepairCalls calls, ShardRescue rescue) {
+  Tasks(Healing.Parts node, RepairSources sources, RepairCalls calls, ShardRescue rescue) {
     this.node = node;
-    this.holders = holders;
+    this.sources = sources;
     this.calls = calls;
     this.rescue = rescue;
   }
@@ -132,12 +132,12 @@ final class Tasks {
 
   /** Locates the blobs in order. A shard that is rescued becomes a source, and needs no task. */
   private List<Located> locate(List<BlobPieces> page) throws InterruptedException {
-    var located = holders.locate(page, this::lacksSources);
+    var located = sources.locate(page, this::lacksSources);
     var lacking = new ArrayList<BlobPieces>();
     for (var found : located) {
       lacking.add(found.blob().with(rescue.attempt(found)));
     }
-    return lacking.equals(page) ? located : holders.locate(lacking, this::lacksSources);
+    return lacking.equals(page) ? located : sources.locate(lacking, this::lacksSources);
   }
 
   private BlobPieces listed(BlobPieces blob) {

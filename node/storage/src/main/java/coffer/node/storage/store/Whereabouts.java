@@ -67,10 +67,7 @@ final class Whereabouts {
   }
 
   private void sort() {
-    var self = view.self();
-    known.sort(
-        Comparator.comparing((PlacedPiece one) -> !one.isOn(self))
-            .thenComparing(one -> !one.node().zone().equals(self.zone())));
+    known.sort(Comparator.comparing(PlacedPiece::node, view.nearestFirst()));
   }
 
   /** The pieces in their slots. */

@@ -1,4 +1,4 @@
-package coffer.node.cluster.census;
+package coffer.node.storage.rebuild;
 
 import coffer.node.peer.placement.Code;
 import coffer.node.peer.placement.Margin;
@@ -18,30 +18,33 @@ import java.util.stream.Collectors;
  *
  * @param code empty for copies
  */
-record Form(Optional<Code> code, List<Slot> pieces) {
+public record PieceSet(Optional<Code> code, List<Slot> pieces) {
 
-  /** Sorts pieces into forms. Of a shard that several nodes have, the first counts. */
-  static List<Form> of(List<Slot> pieces) {
+  /** See {@link Stock#forms}. */
+  static List<PieceSet> of(List<Slot> pieces) {
     var forms = new LinkedHashMap<Optional<Code>, List<Slot>>();
     var shards = new HashSet<PieceId>();
     for (var slot : pieces) {
-      var code =
-          slot.piece() instanceof PieceId.Shard shard
-              ? Optional.of(shard.code())
-              : Optional.<Code>empty();
+      var code = codeOf(slot.piece());
       if (code.isEmpty() || shards.add(slot.piece())) {
         forms.computeIfAbsent(code, _ -> new ArrayList<>()).add(slot);
       }
     }
-    return forms.entrySet().stream().map(one -> new Form(one.getKey(), one.getValue())).toList();
+    return forms.entrySet().stream()
+        .map(one -> new PieceSet(one.getKey(), one.getValue()))
+        .toList();
+  }
+
+  static Optional<Code> codeOf(PieceId piece) {
+    return piece instanceof PieceId.Shard shard ? Optional.of(shard.code()) : Optional.empty();
   }
 
   /** Number of pieces that may be lost; negative if there are too few to read the blob. */
-  int spare() {
+  public int spare() {
     return pieces.size() - code.map(Code::data).orElse(1);
   }
 
-  Margin margin(UnaryOperator<String> zoneOf) {
+  public Margin margin(UnaryOperator<String> zoneOf) {
     return Margin.of(
         pieces.stream().collect(Collectors.toMap(Slot::nodeId, _ -> 1, Integer::sum)),
         code.map(Code::data).orElse(1),

@@ -1,5 +1,6 @@
-package coffer.node.cluster.census;
+package coffer.node.storage.search;
 
+import coffer.node.peer.PeerException;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionStage;
@@ -7,6 +8,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * How long the answers of nodes are waited for.
@@ -15,27 +17,53 @@ import java.util.function.BooleanSupplier;
  * @param outlastsTimeouts whether it is put again after a timeout, too
  * @param wanted whether the answers are still of use
  */
-record Patience(int attempts, boolean outlastsTimeouts, BooleanSupplier wanted) {
+public record Patience(int attempts, boolean outlastsTimeouts, BooleanSupplier wanted) {
+  /** For work that is repeated anyway. */
+  public static final Patience ONCE = new Patience(1, false, () -> true);
+
   /** For a client or an operator, who waits. */
-  static final Patience SHORT = new Patience(3, false, () -> true);
+  public static final Patience SHORT = new Patience(3, false, () -> true);
 
   private static final int COUNT_ATTEMPTS = 5;
   private static final long LOOK_MILLIS = 100;
+  private static final Duration PAUSE = Duration.ofMillis(200);
 
   /** For a count, which a node that is merely busy must not spoil. One that is down ends it. */
-  static Patience whileWanted(BooleanSupplier wanted) {
+  public static Patience whileWanted(BooleanSupplier wanted) {
     return new Patience(COUNT_ATTEMPTS, true, wanted);
   }
 
   /** The same, until this time has passed. */
-  Patience atMost(Duration time) {
+  public Patience atMost(Duration time) {
     long end = System.nanoTime() + time.toNanos();
     return new Patience(
         attempts, outlastsTimeouts, () -> System.nanoTime() - end < 0 && wanted.getAsBoolean());
   }
 
+  /**
+   * Waits for an answer, and repeats the question after a failure. Blocks.
+   *
+   * @throws ExecutionException with the last failure
+   */
+  public <T> T await(CompletionStage<T> first, Supplier<CompletionStage<T>> again)
+      throws ExecutionException, InterruptedException {
+    var answer = first;
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return await(answer);
+      } catch (ExecutionException failed) {
+        boolean timedOut = failed.getCause() instanceof PeerException.Unanswered;
+        if ((timedOut && !outlastsTimeouts) || attempt == attempts || !wanted.getAsBoolean()) {
+          throw failed;
+        }
+        Thread.sleep(PAUSE.multipliedBy(attempt));
+        answer = again.get();
+      }
+    }
+  }
+
   /** Blocks; fails as soon as the answer is of no use any more. */
-  <T> T await(CompletionStage<T> answer) throws ExecutionException, InterruptedException {
+  public <T> T await(CompletionStage<T> answer) throws ExecutionException, InterruptedException {
     var coming = answer.toCompletableFuture();
     while (true) {
       try {

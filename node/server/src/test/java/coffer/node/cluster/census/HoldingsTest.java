@@ -14,6 +14,7 @@ import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Placement;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.placement.Slot;
+import coffer.node.storage.search.Patience;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -34,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The state of a blob in a cluster of four nodes. */
-final class HoldersTest {
+final class HoldingsTest {
   private static final Scope REGION = new Scope.Region();
   private static final String BLOB = "03" + "7".repeat(30);
 
@@ -93,7 +94,7 @@ final class HoldersTest {
   }
 
   private Holding holding() throws InterruptedException {
-    return new Holders(new Nodes(), REGION, ClusterMap.hashed(members), List.of())
+    return new Holdings(new Nodes(), REGION, ClusterMap.hashed(members), List.of())
         .of(List.of(BLOB))
         .getFirst();
   }
@@ -111,11 +112,11 @@ final class HoldersTest {
             piece.equals(BLOB)
                 ? CompletableFuture.failedStage(failure)
                 : CompletableFuture.completedStage(true);
-    var holders = new Holders(new Nodes(), REGION, ClusterMap.hashed(members), List.of());
-    assertEquals(Optional.empty(), holders.verify(new Slot(PieceId.parse(BLOB), "a"), 0));
+    var holdings = new Holdings(new Nodes(), REGION, ClusterMap.hashed(members), List.of());
+    assertEquals(Optional.empty(), holdings.verify(new Slot(PieceId.parse(BLOB), "a"), 0));
     var next = new Slot(PieceId.parse("03" + "8".repeat(30)), "a");
-    assertEquals(askedAgain, holders.verify(next, 0).isPresent());
-    assertTrue(holders.anyUnasked(), "the first piece is not known to be lost");
+    assertEquals(askedAgain, holdings.verify(next, 0).isPresent());
+    assertTrue(holdings.anyUnasked(), "the first piece is not known to be lost");
   }
 
   @Test
@@ -153,16 +154,16 @@ final class HoldersTest {
     var busy = targets.getFirst();
     down.add(busy);
     onAsked = _ -> down.removeIf(node -> Collections.frequency(asked, node) > 1);
-    var holders =
-        new Holders(
+    var holdings =
+        new Holdings(
             new Nodes(),
             REGION,
             ClusterMap.hashed(members),
             List.of(),
-            Holders.Told.NOTHING,
+            Holdings.Told.NOTHING,
             Patience.whileWanted(() -> true));
-    assertEquals(State.WHOLE, holders.of(List.of(BLOB)).getFirst().state());
-    assertEquals(Set.of(), holders.silent());
+    assertEquals(State.WHOLE, holdings.of(List.of(BLOB)).getFirst().state());
+    assertEquals(Set.of(), holdings.silent());
   }
 
   @Test
@@ -199,7 +200,7 @@ final class HoldersTest {
 
   private State stateWith(List<Member> active, Member... others) throws InterruptedException {
     var all = Stream.concat(active.stream(), Stream.of(others)).toList();
-    return new Holders(new Nodes(), REGION, ClusterMap.hashed(all), List.of())
+    return new Holdings(new Nodes(), REGION, ClusterMap.hashed(all), List.of())
         .of(List.of(BLOB))
         .getFirst()
         .state();

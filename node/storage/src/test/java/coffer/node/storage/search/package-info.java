@@ -1,0 +1,4 @@
+@NullMarked
+package coffer.node.storage.search;
+
+import org.jspecify.annotations.NullMarked;
