@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.admin.storage.DriveAnswer;
+import coffer.node.cluster.report.DriveReport;
 import coffer.node.cluster.status.ClusterStatus;
-import coffer.node.cluster.status.DriveReport;
 import coffer.node.peer.route.WireJson;
 import coffer.node.runtime.Folders;
 import java.nio.charset.StandardCharsets;

@@ -80,7 +80,6 @@ final class ErasureCodingIT {
   private static boolean isCoded(ClusterStatus status) {
     var layout = status.layout();
     return status.healthy()
-        && layout != null
         && !layout.scopes().isEmpty()
         && layout.scopes().stream()
             .allMatch(scope -> "5+4".equals(scope.code()) && scope.nodes().size() == 3);

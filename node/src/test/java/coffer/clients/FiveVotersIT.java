@@ -87,7 +87,6 @@ final class FiveVotersIT {
     return status ->
         status.healthy()
             && status.nodes().size() == nodes
-            && status.layout() != null
             && status.layout().behind().isEmpty()
             && status.groups().stream().allMatch(group -> group.voters().size() == voters);
   }

@@ -3,7 +3,7 @@ package coffer.clients;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.cluster.status.ClusterStatus;
-import coffer.node.cluster.status.Condition;
+import coffer.node.cluster.status.HealthCondition;
 import coffer.node.cluster.status.StatusPage;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -28,8 +28,8 @@ record HealthPages(URI node) {
   /** The count of each condition above INFO. */
   static Map<String, Long> conditions(ClusterStatus status) {
     return status.conditions().stream()
-        .filter(condition -> condition.severity() != Condition.Severity.INFO)
-        .collect(Collectors.toMap(Condition::name, Condition::count));
+        .filter(condition -> condition.severity() != HealthCondition.Severity.INFO)
+        .collect(Collectors.toMap(HealthCondition::name, HealthCondition::count));
   }
 
   int ready() {

@@ -4,8 +4,8 @@ import static coffer.clients.JoinedNodes.ZONE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.cluster.report.NodeReport;
 import coffer.node.cluster.status.ClusterStatus;
-import coffer.node.cluster.status.NodeStatus;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.DataFolder;
 import coffer.node.config.StartException;
@@ -136,13 +136,12 @@ final class IndexCluster implements AutoCloseable {
             status ->
                 status.healthy()
                     && status.nodes().size() == all().size()
-                    && status.layout() != null
                     && status.layout().behind().isEmpty()
                     && status.groups().stream().allMatch(one -> hasItsVoters(one, status)))
         .isPresent();
   }
 
-  private static boolean hasItsVoters(NodeStatus.Group group, ClusterStatus status) {
+  private static boolean hasItsVoters(NodeReport.Group group, ClusterStatus status) {
     var name = group.name();
     long nodes =
         name.equals(GroupDirectory.OBJECTS)
@@ -154,7 +153,7 @@ final class IndexCluster implements AutoCloseable {
   }
 
   /** The group of the index nodes, once the cluster is healthy. */
-  NodeStatus.Group objects() {
+  NodeReport.Group objects() {
     return awaitHealth().groups().stream()
         .filter(group -> group.name().equals(GroupDirectory.OBJECTS))
         .findFirst()

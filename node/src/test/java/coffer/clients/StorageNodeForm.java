@@ -82,7 +82,7 @@ final class StorageNodeForm {
 
   private static boolean canChoose(ClusterStatus status) {
     var level = status.featureLevel();
-    return status.layout() != null && level != null && level.cluster() == level.release();
+    return level != null && level.cluster() == level.release();
   }
 
   private static boolean isComplete(ClusterStatus status) {

@@ -35,6 +35,7 @@ import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Instant;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -265,6 +266,27 @@ final class DependenciesTest {
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("..importer.object..", "..importer.bucket..", "..client.copy..")
+        .check(CLASSES);
+  }
+
+  @Test
+  void healthIsJudgedWithoutClocksOrLiveParts() {
+    usesNothingLive("coffer.node.cluster.status", "coffer.node.cluster.tolerance");
+    assertThrows(AssertionError.class, () -> usesNothingLive("coffer.node.cluster.presence"));
+  }
+
+  private static void usesNothingLive(String... packages) {
+    noClasses()
+        .that()
+        .resideInAnyPackage(packages)
+        .should()
+        .dependOnClassesThat()
+        .haveNameMatching(
+            ".*\\.(IndexNode|Drives|PeerCalls|PeerTable|NodeClock|Clock|InstantSource)")
+        .orShould()
+        .callMethod(System.class, "nanoTime")
+        .orShould()
+        .callMethod(Instant.class, "now")
         .check(CLASSES);
   }
 

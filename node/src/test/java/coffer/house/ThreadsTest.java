@@ -53,7 +53,7 @@ final class ThreadsTest {
           "a blocking answer to one request or call",
           """
           AdminApi JobCalls SqsEndpoint PeerRoute Webhooks SiteTrial BlobRead Feeds TraceRoutes
-          JoinServer RecoveryHandler IndexNode OwnShare PeerSurvey GroupHistories MembershipChanges
+          JoinServer RecoveryHandler IndexNode OwnShare MemberReport GroupHistories MembershipChanges
           Rewrapping ReencryptObject VacantPartitions ListHandler GroupBlobLists\
           """,
           "the parts of one run or transfer, side by side",

@@ -2,10 +2,12 @@ package coffer.simulation;
 
 import coffer.node.storage.quorum.Transition;
 import coffer.simulation.fault.Fault;
+import coffer.simulation.jvm.Internals;
 import coffer.simulation.jvm.Patch;
 import coffer.simulation.jvm.Site;
 import coffer.simulation.jvm.hook.Hooks;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +55,7 @@ enum PastBug {
   /** Each election restarted the time after which a dead node's data is rebuilt. */
   ELECTIONS_KEEP_DEAD_NODES(
       List.of(Fault.FREQUENT_ELECTIONS),
-      returning("cluster.layout.CapacityCalls#unreachable", Set.of())),
+      patch("cluster.layout.Observations#follow", arguments -> forgetWhoIsAway(arguments[0]))),
   /** A garbage collection of the leader's JVM caused an election. */
   PAUSE_DEPOSES_LEADER(
       List.of(Fault.LEADER_PAUSE), returning("index.log.raft.PausedLeader#denies", false)),
@@ -84,6 +86,12 @@ enum PastBug {
         StackWalker.getInstance()
             .walk(frames -> frames.anyMatch(frame -> callers.contains(frame.getMethodName())));
     return forSiblings ? null : Hooks.PROCEED;
+  }
+
+  private static @Nullable Object forgetWhoIsAway(Object observations) {
+    Map<?, ?> seen = Internals.get(observations, "seen");
+    seen.clear();
+    return null;
   }
 
   private static Patch ignoringUnreachableNodes(boolean coded) {

@@ -6,8 +6,8 @@ import coffer.node.cluster.local.LocalCluster;
 import coffer.node.cluster.local.LocalLayout;
 import coffer.node.cluster.local.Settling;
 import coffer.node.cluster.status.ClusterStatus;
-import coffer.node.cluster.status.Condition;
 import coffer.node.cluster.status.ConditionKind;
+import coffer.node.cluster.status.HealthCondition;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.DriveFolders;
 import coffer.node.config.NodeConfiguration;
@@ -162,7 +162,7 @@ final class ClusterCommand {
       requireHealthy(faults);
     }
 
-    static void requireHealthy(Optional<List<Condition>> faults) {
+    static void requireHealthy(Optional<List<HealthCondition>> faults) {
       if (!faults.map(List::isEmpty).orElse(false)) {
         throw new StartException(
             "the nodes run, but the cluster is not known to be healthy: see coffer cluster status");
@@ -174,17 +174,19 @@ final class ClusterCommand {
     }
 
     /** A node that is too busy for its status counts as slow, and is asked again. */
-    private static Optional<List<Condition>> conditionsAt(URI node) {
+    private static Optional<List<HealthCondition>> conditionsAt(URI node) {
       try {
         return StatusPage.askIfOpen(node, Optional.empty()).map(ClusterStatus::conditions);
       } catch (StartException unanswered) {
         var slow = ConditionKind.NODES_SLOW.name();
         return Optional.of(
-            List.of(new Condition(slow, Condition.Severity.WARNING, 1, Reason.of(unanswered), "")));
+            List.of(
+                new HealthCondition(
+                    slow, HealthCondition.Severity.WARNING, 1, Reason.of(unanswered), "")));
       }
     }
 
-    private static void showHealth(List<Condition> faults, Consumer<String> progress) {
+    private static void showHealth(List<HealthCondition> faults, Consumer<String> progress) {
       if (faults.isEmpty()) {
         progress.accept("the cluster is healthy");
       }

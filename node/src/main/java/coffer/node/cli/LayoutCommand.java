@@ -5,7 +5,7 @@ import coffer.node.cli.option.StoreOptions;
 import coffer.node.cluster.check.LayoutReport;
 import coffer.node.cluster.layout.LayoutRequest.Change;
 import coffer.node.cluster.layout.LayoutRequest.NewNode;
-import coffer.node.cluster.status.CanFail;
+import coffer.node.cluster.tolerance.CanFail;
 import coffer.node.config.Quantities;
 import coffer.node.config.StartException;
 import coffer.node.planner.Coding;

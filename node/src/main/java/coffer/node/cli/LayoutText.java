@@ -1,10 +1,10 @@
 package coffer.node.cli;
 
 import coffer.node.cluster.check.LayoutReport;
-import coffer.node.cluster.status.Activity;
+import coffer.node.cluster.report.Activity;
 import coffer.node.cluster.status.ActivityText;
-import coffer.node.cluster.status.CanFail;
 import coffer.node.cluster.status.ClusterStatus;
+import coffer.node.cluster.tolerance.CanFail;
 import coffer.node.peer.placement.Tolerance;
 import java.time.Instant;
 import java.util.List;

@@ -2,7 +2,7 @@ package coffer.node.cli;
 
 import coffer.node.admin.WorkerRoutes;
 import coffer.node.cli.option.StoreOptions;
-import coffer.node.cluster.status.Condition;
+import coffer.node.cluster.status.HealthCondition;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.StartException;
 import coffer.node.peer.tls.ClusterAuthority;
@@ -64,8 +64,8 @@ final class StatusCommand implements Runnable {
     if (check && !status.healthy()) {
       var names =
           status.conditions().stream()
-              .filter(condition -> condition.severity() != Condition.Severity.INFO)
-              .map(Condition::name)
+              .filter(condition -> condition.severity() != HealthCondition.Severity.INFO)
+              .map(HealthCondition::name)
               .collect(Collectors.joining(", "));
       throw new StartException("not healthy" + (names.isEmpty() ? "" : ": " + names));
     }

@@ -4,7 +4,7 @@ import coffer.admin.AdminException;
 import coffer.node.admin.AdminClient;
 import coffer.node.admin.StatusRoutes;
 import coffer.node.cli.option.StoreOptions;
-import coffer.node.cluster.status.Condition;
+import coffer.node.cluster.status.HealthCondition;
 import coffer.node.cluster.trace.TraceEvent;
 import coffer.node.cluster.trace.TraceFilter;
 import coffer.node.cluster.trace.TraceRoutes;
@@ -78,7 +78,7 @@ final class TraceCommand implements Runnable {
   private static void printTrouble(AdminClient admin) {
     try {
       admin.call(StatusRoutes.STATUS).conditions().stream()
-          .filter(condition -> condition.severity() != Condition.Severity.INFO)
+          .filter(condition -> condition.severity() != HealthCondition.Severity.INFO)
           .map(condition -> TerminalText.escaped(condition.name() + ": " + condition.summary()))
           .forEach(System.out::println);
     } catch (AdminException unknown) {

@@ -2,7 +2,7 @@ package coffer.node.cli;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import coffer.node.cluster.status.Condition;
+import coffer.node.cluster.status.HealthCondition;
 import coffer.node.config.StartException;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +12,9 @@ import org.junit.jupiter.api.Test;
 final class PartialSuccessTest {
   @Test
   void startIsASuccessOnlyIfTheClusterIsKnownToBeHealthy() {
-    var down = new Condition("NODES_DOWN", Condition.Severity.WARNING, 1, "A node is down.", "");
+    var down =
+        new HealthCondition(
+            "NODES_DOWN", HealthCondition.Severity.WARNING, 1, "A node is down.", "");
     ClusterCommand.Up.requireHealthy(Optional.of(List.of()));
     assertThrows(
         StartException.class, () -> ClusterCommand.Up.requireHealthy(Optional.of(List.of(down))));

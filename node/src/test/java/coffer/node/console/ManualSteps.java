@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.ConditionKind;
 import coffer.node.cluster.status.ReportingNodes;
-import coffer.node.cluster.status.Safeguards;
+import coffer.node.cluster.status.ServiceFacts;
+import coffer.node.cluster.status.StoreFacts;
+import coffer.node.cluster.tolerance.Safeguards;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.microsoft.playwright.Page;
@@ -64,7 +66,10 @@ record ManualSteps(ConsoleBrowser browser, Path site) {
             .toList();
     var reports = new ReportingNodes(List.of("a", "b", "c")).reports();
     var json = new ObjectMapper();
-    ObjectNode tree = json.valueToTree(ClusterStatus.of("c1", reports, Safeguards.ofCluster(0)));
+    ObjectNode tree =
+        json.valueToTree(
+            ClusterStatus.of(
+                reports, StoreFacts.of("c1", Safeguards.ofCluster(0)), ServiceFacts.NONE));
     var status =
         tree.put("healthy", false).set("conditions", json.valueToTree(conditions)).toString();
     var page = browser.page();

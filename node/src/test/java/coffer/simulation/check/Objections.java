@@ -2,8 +2,8 @@ package coffer.simulation.check;
 
 import coffer.node.cluster.check.CheckEvent;
 import coffer.node.cluster.status.ClusterStatus;
-import coffer.node.cluster.status.Condition;
 import coffer.node.cluster.status.ConditionKind;
+import coffer.node.cluster.status.HealthCondition;
 import coffer.node.index.log.ReplicatedLog.Leadership;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ public final class Objections {
   static List<String> toHealth(ClusterStatus status) {
     var found = new ArrayList<String>();
     status.conditions().stream()
-        .filter(condition -> condition.severity() != Condition.Severity.INFO)
+        .filter(condition -> condition.severity() != HealthCondition.Severity.INFO)
         .forEach(condition -> found.add(condition.name() + ": " + condition.summary()));
     var canFail = status.canFail();
     if (canFail.now() == null || canFail.limit() != null) {

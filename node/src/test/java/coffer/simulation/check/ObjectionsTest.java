@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import coffer.node.cluster.check.CheckEvent;
 import coffer.node.cluster.status.BlobCounts;
-import coffer.node.cluster.status.CanFail;
 import coffer.node.cluster.status.ClusterStatus;
-import coffer.node.cluster.status.Condition;
 import coffer.node.cluster.status.ConditionKind;
+import coffer.node.cluster.status.HealthCondition;
 import coffer.node.cluster.status.LayoutStatus;
+import coffer.node.cluster.tolerance.CanFail;
 import coffer.node.index.log.ReplicatedLog.Leadership;
 import coffer.node.peer.placement.Tolerance;
 import java.util.List;
@@ -26,7 +26,7 @@ final class ObjectionsTest {
   private static ClusterStatus status(
       CanFail canFail, @Nullable Long lost, ConditionKind... kinds) {
     var conditions =
-        Stream.of(kinds).map(kind -> new Condition(kind.name(), kind.severity(), 1, "", ""));
+        Stream.of(kinds).map(kind -> new HealthCondition(kind.name(), kind.severity(), 1, "", ""));
     var absent = List.of(new LayoutStatus.Absent("away", true, ""));
     return new ClusterStatus(
         "cluster",

@@ -89,7 +89,7 @@ public final class NodePatches {
     return Internals.create(coffer.http.server.Traffic.class);
   }
 
-  @Replace("coffer.node.cluster.health.PortProbes#probe")
+  @Replace("coffer.node.cluster.presence.PortProbes#probe")
   static Duration probePorts(Object probes) {
     var type = probes.getClass();
     CompletableFuture<?> round = Internals.call(Internals.method(type, "beginRound", 0), probes);

@@ -10,15 +10,14 @@ final class RoutineCallsTest {
   private static final int TURNS = RoutineCalls.TURNS;
 
   private List<Member> others = List.of(PeerNode.member("b", 1000));
-  private boolean answers = true;
-  private boolean callsHere = true;
-  private long calls;
-  private final RoutineCalls routine = new RoutineCalls(_ -> answers, _ -> calls);
+  private boolean linked = true;
+
+  private final RoutineCalls routine = new RoutineCalls(_ -> linked);
 
   private int dueIn(int turns) {
     int due = 0;
     for (int turn = 0; turn < turns; turn++) {
-      calls += callsHere ? 1 : 0;
+
       due += routine.areDue(others) ? 1 : 0;
     }
     return due;
@@ -30,24 +29,17 @@ final class RoutineCallsTest {
   }
 
   @Test
-  void callsAreRareWhileAllNodesAnswerAndCall() {
+  void callsAreRareWhileAllNodesAreLinked() {
     assertEquals(3, dueIn(3 * TURNS));
   }
 
   @Test
-  void everyTurnIsDueWhileANodeDoesNotAnswerAndForAWhileAfter() {
-    answers = false;
+  void everyTurnIsDueWhileANodeIsUnlinkedAndForAWhileAfter() {
+    linked = false;
     assertEquals(2 * TURNS, dueIn(2 * TURNS));
-    answers = true;
+    linked = true;
     assertEquals(TURNS, dueIn(TURNS));
     assertEquals(1, dueIn(TURNS));
-  }
-
-  @Test
-  void everyTurnIsDueOnceANodeHasStoppedCalling() {
-    callsHere = false;
-    assertEquals(0, dueIn(1), "its report may be asked for just after a turn");
-    assertEquals(2 * TURNS, dueIn(2 * TURNS));
   }
 
   @Test

@@ -27,7 +27,9 @@ import coffer.node.bucket.ShardedBuckets;
 import coffer.node.cluster.health.BacklogMetrics;
 import coffer.node.cluster.health.NodeHealth;
 import coffer.node.cluster.health.PaceMetrics;
-import coffer.node.cluster.status.OverloadReport;
+import coffer.node.cluster.health.ServiceSources;
+import coffer.node.cluster.report.OverloadReport;
+import coffer.node.cluster.status.ServiceFacts;
 import coffer.node.config.DataFolder;
 import coffer.node.config.EndpointSettings;
 import coffer.node.config.NodeConfiguration;
@@ -107,7 +109,7 @@ final class ClientServices {
   private final Clock machineClock;
   private final NodeComponents base;
   private final Pacing pacing;
-  private final boolean simulatedZones;
+
   private final BooleanSupplier ready;
   private final BiConsumer<String, AutoCloseable> stopWith;
   private final NodeDeclarations declarations;
@@ -129,7 +131,7 @@ final class ClientServices {
     this.machineClock = clock;
     this.base = base;
     this.pacing = pacing;
-    this.simulatedZones = settings.simulatedZones();
+
     base.index().singleNodeZones().allow(settings.singleNodeZones());
     base.index().limitBucketsPerAccount(endpoint.bucketsPerAccount());
     this.declarations =
@@ -160,14 +162,7 @@ final class ClientServices {
     var events = new NodeEvents(base, folder.path(), stopWith);
     var load = HttpServer.loadControl(base.system());
     var health = health(folder, quarantine, mirrors);
-    health.simulateZones(simulatedZones);
-    health.watchBacklogs(events::backlogs);
-    health.watchPause(events.pause()::isInForce);
-    health.watchTrust(() -> NodeAuthority.health(base, machineClock));
-    health.watchOverload(
-        () ->
-            load.overload()
-                .map(now -> new OverloadReport(now.cause().text(), now.waiting(), now.refused())));
+
     var keys =
         new KeyServices(
             settings,
@@ -182,12 +177,26 @@ final class ClientServices {
             rootCredentials,
             next -> secrets.save(next, rootKey),
             cutOffLimit);
-    health.watchSecrets(
-        new SecretsReview(secrets, folder.path(), rootKey, base, keys::generatedRootCredentials)
-            ::standing);
+    var exposure =
+        new SecretsReview(secrets, folder.path(), rootKey, base, keys::generatedRootCredentials);
     var digests = new OwnSettingDigests(settings, rootKey);
-    health.watchSettings(
-        () -> digests.with(keys.generatedRootCredentials().orElse(rootCredentials)));
+    health
+        .services()
+        .started(
+            new ServiceSources.OfGateway(
+                () ->
+                    new ServiceFacts(
+                        events.pause().isInForce(),
+                        exposure.standing(),
+                        NodeAuthority.health(base, machineClock),
+                        events.backlogs()),
+                () ->
+                    load.overload()
+                        .map(
+                            now ->
+                                new OverloadReport(
+                                    now.cause().text(), now.waiting(), now.refused())),
+                () -> digests.with(keys.generatedRootCredentials().orElse(rootCredentials))));
     keys.dependencies().metrics().timeWith(pacing.clients());
     PaceMetrics.register(keys.dependencies().metrics(), health, pacing);
     BacklogMetrics.register(keys.dependencies().metrics(), events::backlogs);
@@ -337,10 +346,10 @@ final class ClientServices {
                 new Reencryptor(index.index(), streams), buckets, collectGarbage)));
     var sealing = base.workers().group();
     stopWith.accept("sealing of old checksums", sealing);
-    health.watchChecksumSealing(SealingWorker.start(index, streams, pacing, crashes, sealing));
+    var sealsChecksums = SealingWorker.start(index, streams, pacing, crashes, sealing);
     var deletions = new PendingDeletions(index);
     housekeeping.every(LOCKED_KEYS_INTERVAL, "dependents of keys to be deleted", deletions::review);
-    health.watchKeyDependents(deletions::dependents);
+    health.services().started(new ServiceSources.OfObjects(sealsChecksums, deletions::dependents));
     NodeQuotas.start(index, keys.accounts(), housekeeping);
     keys.addTo(housekeeping, crashes);
     var deliveries = new Deliveries(settings, base, buckets, objects, kms.forS3(), stopWith);

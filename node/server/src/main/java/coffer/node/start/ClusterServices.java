@@ -139,7 +139,10 @@ final class ClusterServices implements AutoCloseable {
                 opened.workers()),
             Optional.of(
                 new NodeHealth.Peers(
-                    peering.server(), peering.calls(), peering.cluster()::membersUp)),
+                    peering.server(),
+                    peering.calls(),
+                    peering.table(),
+                    peering.cluster()::membersUp)),
             Optional.empty());
   }
 

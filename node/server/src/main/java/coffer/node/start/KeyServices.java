@@ -126,14 +126,15 @@ final class KeyServices {
     this.base = base;
     keys =
         new NodeKeys(
-            health,
-            base.others()
+            health.keys(),
+            health
+                .keys()
                 .map(
-                    _ ->
+                    freshness ->
                         new CutOffTime(
                             folder.path(),
                             cutOffLimit,
-                            health::keysConfirmedNanos,
+                            freshness::confirmedNanos,
                             Clock.systemUTC())));
     this.stopWith = stopWith;
     var index = base.index();

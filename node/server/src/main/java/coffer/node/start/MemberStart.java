@@ -92,7 +92,7 @@ final class MemberStart {
     fenceWatch.requireMember(peering.others());
     var disk = opened.drives(system, false, () -> {});
     stopWith.accept("chunk store", disk);
-    var layouts = opened.layouts(index, disk, peering.calls());
+    var layouts = opened.layouts(index, disk, peering.calls(), peering.table()::state);
     stopWith.accept("layouts", layouts);
     var shares = NodeKeyShares.start(opened, index, disk, stopWith);
     var others = ClusterServices.start(peering, index, disk, layouts, opened);

@@ -1,30 +1,30 @@
 package coffer.node.start;
 
 import coffer.http.RevocationGate;
-import coffer.node.cluster.health.NodeHealth;
+import coffer.node.cluster.health.KeyFreshness;
 import coffer.node.runtime.clock.CutOffTime;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/**
- * What a node knows about the age of its keys.
- *
- * @param cutOff empty for a standalone node
- */
-record NodeKeys(NodeHealth health, Optional<CutOffTime> cutOff) implements RevocationGate.Keys {
+/** What a node knows about the age of its keys. Both parts are empty for a standalone node. */
+record NodeKeys(Optional<KeyFreshness> freshness, Optional<CutOffTime> cutOff)
+    implements RevocationGate.Keys {
   @Override
   public Optional<CompletionStage<Boolean>> catchingUp() {
-    return health.keysCatchingUp();
+    return freshness.filter(keys -> !keys.isFresh()).map(KeyFreshness::awaitFresh);
   }
 
   @Override
   public boolean confirmed() {
-    return health.keysConfirmed();
+    return freshness.isEmpty() || freshness.get().isConfirmed();
   }
 
   @Override
   public CompletionStage<Boolean> awaitConfirmation() {
-    return health.awaitKeysConfirmed();
+    return freshness
+        .map(KeyFreshness::awaitConfirmed)
+        .orElseGet(() -> CompletableFuture.completedStage(true));
   }
 
   @Override

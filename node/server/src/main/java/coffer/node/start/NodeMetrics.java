@@ -165,7 +165,9 @@ final class NodeMetrics {
         List.of("peer", "work"),
         others.peering().calls()::times);
     metrics.gauge(
-        "coffer_peers_reachable", "Other nodes that are not down.", others.health()::reached);
+        "coffer_peers_reachable",
+        "Other nodes that are not down.",
+        others.peering().table()::reached);
     metrics.counter(
         "coffer_zone_rejoins_total",
         "Times that this node had to join its zone's actor cluster again.",

@@ -3,6 +3,7 @@ package coffer.node.start;
 import coffer.http.ReadOnlyGate;
 import coffer.kms.rootkey.RootKey;
 import coffer.node.cluster.layout.Layouts;
+import coffer.node.cluster.presence.PeerState;
 import coffer.node.cluster.rotation.FolderBinding;
 import coffer.node.cluster.rotation.FolderRotation;
 import coffer.node.config.DataFolder;
@@ -31,6 +32,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -133,13 +135,15 @@ record OpenedFolder(
   }
 
   /** The node's part in the layouts, which follow its drives; not started yet. */
-  Layouts layouts(IndexNode index, Drives drives, PeerCalls calls) {
+  Layouts layouts(
+      IndexNode index, Drives drives, PeerCalls calls, Function<String, PeerState> peers) {
     var layouts =
         new Layouts(
             new Layouts.Parts(
                 index,
                 drives::status,
                 calls,
+                peers,
                 folder.isCodedFromBirth(),
                 settings.upkeep().outAfter(),
                 settings.upkeep().minRedundancy(),

@@ -1,7 +1,7 @@
 package coffer.node.start;
 
 import coffer.kms.rootkey.RootKey;
-import coffer.node.cluster.status.SettingDigests;
+import coffer.node.cluster.report.SettingDigests;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.SharedSettings;
 import coffer.store.identity.ConfiguredIdentities.Credentials;

@@ -3,8 +3,9 @@ package coffer.node.start;
 import coffer.node.cluster.ZoneCluster;
 import coffer.node.cluster.discovery.Discovery;
 import coffer.node.cluster.discovery.Greetings;
+import coffer.node.cluster.presence.PeerTable;
 import coffer.node.cluster.recover.Fence;
-import coffer.node.cluster.status.ReportRoutes;
+import coffer.node.cluster.report.ReportRoutes;
 import coffer.node.config.ClusterSettings;
 import coffer.node.config.DataFolder;
 import coffer.node.config.DataFolder.Place;
@@ -66,6 +67,7 @@ final class PeerEndpoint implements AutoCloseable {
   private final ZoneCluster cluster;
   private final HttpPeerCalls calls;
   private final PeerServer server;
+  private final PeerTable table = new PeerTable(System::nanoTime);
   private final AddressBook book;
   private final ClusterLevel level;
   private final Greetings greetings;
@@ -197,7 +199,12 @@ final class PeerEndpoint implements AutoCloseable {
 
   /** Returns a new schedule for one task. */
   RoutineCalls routineCalls() {
-    return new RoutineCalls(calls::reachable, server::callsFrom);
+    return new RoutineCalls(node -> calls.reachable(node) && table.isLinked(node.nodeId()));
+  }
+
+  /** What this node knows of the others. It is empty until the node's health has started. */
+  PeerTable table() {
+    return table;
   }
 
   private Member selfAt(Place at) {

@@ -2,6 +2,7 @@ package coffer.node.start;
 
 import coffer.node.backup.service.GarbageHold;
 import coffer.node.bucket.StandaloneBuckets;
+import coffer.node.cluster.presence.PeerState;
 import coffer.node.folder.part.StoreParts;
 import coffer.node.index.GroupRows;
 import coffer.node.index.IndexNode;
@@ -80,7 +81,7 @@ final class StandaloneStart {
   }
 
   private NodeComponents components(IndexNode index, Drives disk) {
-    var layouts = opened.layouts(index, disk, PeerCalls.NONE);
+    var layouts = opened.layouts(index, disk, PeerCalls.NONE, _ -> PeerState.UNJUDGED);
     stopWith.accept("layouts", layouts);
     layouts.startAlone();
     var repair = new StandaloneHealing(opened, index, disk);

@@ -1,6 +1,6 @@
 package coffer.node.upgrade;
 
-import coffer.node.cluster.status.LevelStatus;
+import coffer.node.cluster.report.LevelStatus;
 import coffer.node.config.StartException;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.cluster.status.LevelStatus;
+import coffer.node.cluster.report.LevelStatus;
 import coffer.node.config.StartException;
 import coffer.node.peer.PeerHandler;
 import coffer.node.peer.PeerNode;

@@ -2,8 +2,8 @@ package coffer.node.cli.doctor;
 
 import coffer.admin.AdminException;
 import coffer.node.admin.AdminClient;
-import coffer.node.cluster.status.Condition;
 import coffer.node.cluster.status.ConditionKind;
+import coffer.node.cluster.status.HealthCondition;
 import coffer.node.peer.FolderSocket;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,13 +38,13 @@ final class HealthChecks {
     }
   }
 
-  static List<Finding> of(List<Condition> conditions) {
+  static List<Finding> of(List<HealthCondition> conditions) {
     return conditions.isEmpty()
         ? List.of(Finding.ok(SUBJECT, "healthy"))
         : conditions.stream().map(HealthChecks::finding).toList();
   }
 
-  private static Finding finding(Condition condition) {
+  private static Finding finding(HealthCondition condition) {
     var text = condition.name() + ": " + condition.summary() + " " + condition.next();
     return switch (condition.severity()) {
       case INFO ->

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.cli.doctor.Finding.Level;
-import coffer.node.cluster.status.Condition;
+import coffer.node.cluster.status.HealthCondition;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
 import coffer.node.runtime.machine.Machine;
@@ -100,7 +100,7 @@ final class DoctorTest {
   void noticeThatAsksForActionIsNotOk() {
     var conditions =
         Stream.of("DRIVES_FULL", "KEYS_STILL_NEEDED", "BLOBS_MOVING")
-            .map(name -> new Condition(name, Condition.Severity.INFO, 1, "So.", "Act."))
+            .map(name -> new HealthCondition(name, HealthCondition.Severity.INFO, 1, "So.", "Act."))
             .toList();
     assertEquals(
         List.of(Level.WARNING, Level.WARNING, Level.OK), levels(HealthChecks.of(conditions)));

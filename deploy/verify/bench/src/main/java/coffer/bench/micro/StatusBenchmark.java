@@ -1,16 +1,18 @@
 package coffer.bench.micro;
 
-import coffer.node.cluster.census.Census;
-import coffer.node.cluster.status.Background;
+import coffer.node.cluster.census.BlobCensus;
+import coffer.node.cluster.report.Background;
+import coffer.node.cluster.report.DiskRoom;
+import coffer.node.cluster.report.DriveReport;
+import coffer.node.cluster.report.LevelStatus;
+import coffer.node.cluster.report.NodeFindings;
+import coffer.node.cluster.report.NodeProgress;
+import coffer.node.cluster.report.NodeReport;
+import coffer.node.cluster.report.Reports;
 import coffer.node.cluster.status.ClusterStatus;
-import coffer.node.cluster.status.DiskRoom;
-import coffer.node.cluster.status.DriveReport;
-import coffer.node.cluster.status.Findings;
-import coffer.node.cluster.status.LevelStatus;
-import coffer.node.cluster.status.NodeStatus;
-import coffer.node.cluster.status.Progress;
-import coffer.node.cluster.status.Reports;
-import coffer.node.cluster.status.Safeguards;
+import coffer.node.cluster.status.ServiceFacts;
+import coffer.node.cluster.status.StoreFacts;
+import coffer.node.cluster.tolerance.Safeguards;
 import coffer.node.peer.Member;
 import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.placement.ClusterMap;
@@ -105,18 +107,18 @@ public class StatusBenchmark {
     return Planner.plan(Optional.empty(), new Topology(nodes), Coding.AUTOMATIC);
   }
 
-  private static NodeStatus report(Member node, ClusterMap map) {
+  private static NodeReport report(Member node, ClusterMap map) {
     var groups = scopesOf(node).stream().map(scope -> group(scope, map)).toList();
     Map<String, String> placements =
         scopesOf(node).stream()
-            .collect(Collectors.toMap(Scope::id, scope -> Census.Basis.placement(map, scope)));
+            .collect(Collectors.toMap(Scope::id, scope -> BlobCensus.Basis.placement(map, scope)));
     var findings =
-        new Findings(
+        new NodeFindings(
             0,
             false,
             false,
             false,
-            Progress.ofDisk(false, false),
+            NodeProgress.ofDisk(false, false),
             false,
             false,
             List.of(),
@@ -131,7 +133,7 @@ public class StatusBenchmark {
             false);
     var drives = IntStream.range(0, DRIVES).mapToObj(StatusBenchmark::drive).toList();
     int inZone = new Scope.Zone(node.zone()).among(map.members()).size();
-    return new NodeStatus(
+    return new NodeReport(
         node.nodeId(),
         0,
         0,
@@ -152,10 +154,10 @@ public class StatusBenchmark {
         null);
   }
 
-  private static NodeStatus.Group group(Scope scope, ClusterMap map) {
+  private static NodeReport.Group group(Scope scope, ClusterMap map) {
     var ids = scope.among(map.members()).stream().map(Member::nodeId).toList();
     int voters = Math.min(VOTERS, ids.size());
-    return new NodeStatus.Group(
+    return new NodeReport.Group(
         scope.id(), ids.getFirst(), 1, ids.subList(0, voters), ids.subList(voters, ids.size()));
   }
 
@@ -181,6 +183,7 @@ public class StatusBenchmark {
 
   @Benchmark
   public ClusterStatus status() {
-    return ClusterStatus.of("bench", reports, Safeguards.ofCluster(0));
+    return ClusterStatus.of(
+        reports, StoreFacts.of("bench", Safeguards.ofCluster(0)), ServiceFacts.NONE);
   }
 }

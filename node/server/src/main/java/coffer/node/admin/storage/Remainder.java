@@ -1,8 +1,8 @@
 package coffer.node.admin.storage;
 
+import coffer.node.cluster.report.DriveReport;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.ConditionKind;
-import coffer.node.cluster.status.DriveReport;
 import coffer.node.peer.placement.Scope;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,7 +31,7 @@ record Remainder(boolean unplanned, long left, long lost, long stranded) {
         status.nodes().stream().filter(node -> node.zone().equals(leaving.zone())).count() == 1;
     Predicate<String> outlives =
         scope -> !last || !scope.equals(new Scope.Zone(leaving.zone()).id());
-    var layout = Optional.ofNullable(status.layout()).filter(known -> !known.scopes().isEmpty());
+    var layout = Optional.of(status.layout()).filter(known -> !known.scopes().isEmpty());
     boolean unplanned =
         layout.isPresent()
             && (!leaving.state().equals("LEAVING") || layout.get().places(nodeId, outlives));

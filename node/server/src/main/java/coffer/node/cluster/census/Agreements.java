@@ -41,7 +41,7 @@ final class Agreements {
   private final Scope scope;
   private final CensusTaker.Duty duty;
   private final Patience patience;
-  private final Verdict verdict;
+  private final BlobVerdict verdict;
   private final List<Member> answering;
   private final List<Member> hashTargets;
   private final boolean enoughSlots;
@@ -52,7 +52,7 @@ final class Agreements {
     this.group = group;
     this.scope = scope;
     this.duty = duty;
-    verdict = new Verdict(duty.map(), scope);
+    verdict = new BlobVerdict(duty.map(), scope);
     answering =
         scope.among(duty.map().members()).stream()
             .filter(node -> !duty.basis().silent().contains(node.nodeId()))
@@ -63,7 +63,7 @@ final class Agreements {
         Stream.concat(plan.targets().stream(), plan.spares().stream())
             .flatMap(node -> duty.map().member(node.nodeId()).stream())
             .toList();
-    enoughSlots = Verdict.hasEnoughSlots(duty.map(), scope);
+    enoughSlots = BlobVerdict.hasEnoughSlots(duty.map(), scope);
   }
 
   /**
@@ -169,7 +169,7 @@ final class Agreements {
     long all = 0;
     for (var node : scope.among(duty.map().members())) {
       long mark = of(node).in(partition).mark();
-      if (mark == 0 && (answering.contains(node) || Verdict.needs(duty.map(), scope, node))) {
+      if (mark == 0 && (answering.contains(node) || BlobVerdict.needs(duty.map(), scope, node))) {
         return OptionalLong.empty();
       }
       all = all * 31 + mark;

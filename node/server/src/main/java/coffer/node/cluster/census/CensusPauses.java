@@ -29,7 +29,7 @@ final class CensusPauses {
    * Returns the pause after a count. One without a result has usually waited for a node, and the
    * numbers are unknown until the next, so that starts soon; later with each failure in a row.
    */
-  Duration after(Duration took, Optional<Census> result) {
+  Duration after(Duration took, Optional<BlobCensus> result) {
     var usual = Collections.max(List.of(MIN, took.multipliedBy(FACTOR)));
     if (result.isEmpty()) {
       retry = new Backoff(MIN, usual).after(retry);

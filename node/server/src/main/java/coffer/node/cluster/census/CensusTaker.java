@@ -46,12 +46,12 @@ public final class CensusTaker implements AutoCloseable {
   private OptionalLong failingSince = OptionalLong.empty();
 
   /** The order to count. */
-  public record Duty(ClusterMap map, Census.Basis basis) {}
+  public record Duty(ClusterMap map, BlobCensus.Basis basis) {}
 
   /**
    * @param doubts their number when the count began
    */
-  private record Counted(Census census, long doubts) {}
+  private record Counted(BlobCensus census, long doubts) {}
 
   /**
    * @param unreadable receives the blobs that cannot be read
@@ -81,7 +81,7 @@ public final class CensusTaker implements AutoCloseable {
   }
 
   /** The basis of the present duty, if there is one. */
-  public Optional<Census.Basis> basis() {
+  public Optional<BlobCensus.Basis> basis() {
     return duty.map(Duty::basis);
   }
 
@@ -119,12 +119,12 @@ public final class CensusTaker implements AutoCloseable {
   }
 
   /** The last count; empty while nothing is known. */
-  public Optional<Census> latest() {
+  public Optional<BlobCensus> latest() {
     return last.filter(counted -> hasTrouble(counted.census) || counted.doubts == doubts.get())
         .map(Counted::census);
   }
 
-  private static boolean hasTrouble(Census census) {
+  private static boolean hasTrouble(BlobCensus census) {
     return census.estimated() || census.incomplete() > census.in(Holding.State.MOVING);
   }
 
@@ -138,7 +138,7 @@ public final class CensusTaker implements AutoCloseable {
     long start = System.nanoTime();
     long doubtsBefore = doubts.get();
     var listener = new Order(order.basis());
-    Optional<Census> census;
+    Optional<BlobCensus> census;
     try {
       census = count(order, listener);
     } catch (RuntimeException failed) {
@@ -166,17 +166,17 @@ public final class CensusTaker implements AutoCloseable {
   }
 
   /** Empty if the basis has changed meanwhile, or a node has failed to answer. */
-  private Optional<Census> count(Duty order, Order listener) throws InterruptedException {
+  private Optional<BlobCensus> count(Duty order, Order listener) throws InterruptedException {
     // Damaged rows of a small store are known along with its blobs; the scrub finds the others.
     audit.glance();
-    return new Count(rows, nodes, order, known, listener).take();
+    return new CensusRun(rows, nodes, order, known, listener).take();
   }
 
-  private final class Order implements Count.Listener {
-    private final Census.Basis basis;
+  private final class Order implements CensusRun.Listener {
+    private final BlobCensus.Basis basis;
     private final long restartsBefore = restarts.get();
 
-    Order(Census.Basis basis) {
+    Order(BlobCensus.Basis basis) {
       this.basis = basis;
     }
 
@@ -193,7 +193,7 @@ public final class CensusTaker implements AutoCloseable {
 
     /** A finished count says more, even an older one. */
     @Override
-    public void estimated(Census census) {
+    public void estimated(BlobCensus census) {
       if (latest().filter(counted -> !counted.estimated()).isEmpty()) {
         last = Optional.of(new Counted(census, doubts.get()));
       }

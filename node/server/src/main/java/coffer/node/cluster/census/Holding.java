@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * @param sound the complete pieces without known damage, on nodes that answer
  * @param readOnly the sound pieces on drives that serve only reads, if the blob is readable only
  *     with these
- * @param state see {@link Verdict}
+ * @param state see {@link BlobVerdict}
  */
 public record Holding(
     List<Slot> slots, List<Slot> sound, List<Slot> damaged, List<Slot> readOnly, State state) {

@@ -40,7 +40,7 @@ public final class Holdings {
   private final NodeCopies nodes;
   private final Scope scope;
   private final ClusterMap map;
-  private final Verdict verdict;
+  private final BlobVerdict verdict;
   private final List<Member> members;
   private final Set<String> silent;
 
@@ -84,7 +84,7 @@ public final class Holdings {
     this.map = map;
     this.silent = new HashSet<>(silent);
     members = scope.among(map.members());
-    verdict = new Verdict(map, scope);
+    verdict = new BlobVerdict(map, scope);
   }
 
   /** Ids of the nodes that have not answered so far. */

@@ -13,12 +13,12 @@ import java.util.OptionalLong;
  */
 final class KnownMoves {
   private final Map<Integer, Known> partitions = new HashMap<>();
-  private Optional<Census.Basis> basis = Optional.empty();
+  private Optional<BlobCensus.Basis> basis = Optional.empty();
 
-  private record Known(long mark, Tally tally) {}
+  private record Known(long mark, CensusTally tally) {}
 
   /** Forgets what was counted on another basis. */
-  void begin(Census.Basis now) {
+  void begin(BlobCensus.Basis now) {
     if (!basis.equals(Optional.of(now))) {
       partitions.clear();
       basis = Optional.of(now);
@@ -28,14 +28,14 @@ final class KnownMoves {
   /**
    * @param mark see {@link Agreements#mark}
    */
-  Optional<Tally> of(int partition, OptionalLong mark) {
+  Optional<CensusTally> of(int partition, OptionalLong mark) {
     return Optional.ofNullable(partitions.get(partition))
         .filter(known -> mark.equals(OptionalLong.of(known.mark)))
         .map(Known::tally);
   }
 
   /** Anything worse may be a write in flight, which leaves no trace in the mark. */
-  void note(int partition, OptionalLong mark, Tally tally) {
+  void note(int partition, OptionalLong mark, CensusTally tally) {
     if (mark.isPresent() && tally.isOnlyMoving()) {
       partitions.put(partition, new Known(mark.getAsLong(), tally));
     } else {

@@ -94,7 +94,7 @@ public final class OwnShare {
       return Agreement.NONE;
     }
     var scope = listed.get().scope();
-    var known = Census.Basis.of(share.map(), scope, _ -> true, _ -> 0);
+    var known = BlobCensus.Basis.of(share.map(), scope, _ -> true, _ -> 0);
     if (!known.members().equals(question.members())
         || !known.placement().equals(question.placement())
         || !list.complete()

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
  * <p>Encoded: flag audit (1 byte); count, high and low of each digest (8 bytes each); the group's
  * name, the placement and the members as lines of UTF-8.
  *
- * @param placement as {@link Census.Basis#placement()}
- * @param members as {@link Census.Basis#members}
+ * @param placement as {@link BlobCensus.Basis#placement()}
+ * @param members as {@link BlobCensus.Basis#members}
  * @param digests of all the group's blobs, for each partition
  * @param audit whether the node first looks for files that have vanished
  */

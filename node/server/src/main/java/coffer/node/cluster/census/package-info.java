@@ -18,13 +18,14 @@
  *   <li>The census deletes and moves nothing. At most it asks a node to read a piece again, and
  *       {@code coffer.node.storage.repair} acts on the result.
  *   <li>A blob counts as readable only with one sound copy, or k different sound shards of one
- *       code. Copies and shards are not added up ({@link Verdict}, {@code PieceSet}, G5a).
+ *       code. Copies and shards are not added up ({@link BlobVerdict}, {@code PieceSet}, G5a).
  *       <em>Sound</em> means complete and not known to be damaged: a count does not read the data.
  *   <li>An unreadable blob counts as lost only if all drives and all nodes, apart from joining
- *       ones, have answered. Otherwise it is unavailable ({@link Holdings}, {@link Verdict}, G5a).
+ *       ones, have answered. Otherwise it is unavailable ({@link Holdings}, {@link BlobVerdict},
+ *       G5a).
  *   <li>Before a blob counts as unreadable, the nodes are asked a second time, since a piece that
  *       moves can be missed at both ends ({@link Holdings}). Its row is read again too, since its
- *       object may have been deleted ({@code Count}).
+ *       object may have been deleted ({@code CensusRun}).
  *   <li>A blob that is readable only with the help of read-only drives counts as at risk, however
  *       many pieces these hold ({@link Holdings}).
  *   <li>Digests stand in for questions about single blobs only where the answering node has the
@@ -34,12 +35,12 @@
  *       absent drives. It is dropped when the basis changes. A count that found no trouble is also
  *       dropped when a piece is reported missing or damaged ({@link CensusTaker}).
  *   <li>The estimates during a long count are marked as such, and never extrapolate unreadable
- *       blobs ({@code Tally}).
+ *       blobs ({@code CensusTally}).
  * </ol>
  *
- * <p>Begin with {@link Census}, the result, and {@link Verdict}, which gives one blob its state.
- * {@link CensusTaker} repeats a {@code Count} for as long as {@code CensusDuties} in the package
- * {@code status} gives this node the duty. A count first compares digests through {@code
+ * <p>Begin with {@link BlobCensus}, the result, and {@link BlobVerdict}, which gives one blob its
+ * state. {@link CensusTaker} repeats a {@code CensusRun} for as long as {@code CensusDuties} in the
+ * package {@code report} gives this node the duty. A count first compares digests through {@code
  * Agreements}, and then has {@link Holdings} ask about the remaining blobs. {@link ClusterCopies}
  * carries the questions between nodes, and {@link OwnCopies} answers them.
  */

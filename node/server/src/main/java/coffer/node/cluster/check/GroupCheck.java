@@ -149,7 +149,7 @@ final class GroupCheck {
   /** Reads all pieces, and tells the nodes whose piece is not what they thought. */
   private boolean read(BlobRow blob, Holding known) throws IOException, InterruptedException {
     var pieces = Stream.concat(known.readable().stream(), known.damaged().stream()).toList();
-    var reads = new PieceReads(pieces, blob.storedBytes());
+    var reads = new PieceVerification(pieces, blob.storedBytes());
     for (int chunk = 0; reads.isReadable() && chunk < reads.chunks(); chunk++) {
       reads.read(chunk, holdings::verify);
       long left = blob.storedBytes() - (long) chunk * BlobStore.CHUNK_BYTES;

@@ -1,8 +1,8 @@
 package coffer.node.cluster.health;
 
-import coffer.node.cluster.status.Activity;
-import coffer.node.cluster.status.Activity.Kind;
-import coffer.node.cluster.status.Background;
+import coffer.node.cluster.report.Activity;
+import coffer.node.cluster.report.Activity.Kind;
+import coffer.node.cluster.report.Background;
 import coffer.node.index.GroupBlobLists;
 import coffer.node.index.GroupRows;
 import coffer.node.index.checkpoint.Installation;
@@ -19,21 +19,19 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** The scrubs of this node's blobs and rows, and its report on all background work. */
 final class BackgroundWork implements AutoCloseable {
   private final NodeHealth.Parts parts;
   private final List<GroupRows> groups;
+  private final ServiceSources services;
   private final Scrub blobs;
   private final RowScrubs rows;
   private final RepairEstimate estimate = new RepairEstimate();
 
-  /** Nothing is known of old checksums before their conversion has started. */
-  private volatile BooleanSupplier sealsChecksums = () -> true;
-
-  BackgroundWork(NodeHealth.Parts parts, List<GroupRows> groups) {
+  BackgroundWork(NodeHealth.Parts parts, List<GroupRows> groups, ServiceSources services) {
+    this.services = services;
     this.parts = parts;
     this.groups = groups;
     rows = new RowScrubs(parts.index(), groups);
@@ -67,11 +65,7 @@ final class BackgroundWork implements AutoCloseable {
 
   private Optional<Activity> checksumSealing() {
     return Optional.of(new Activity(Kind.CHECKSUM_SEALING.label(), null, null, null, null))
-        .filter(_ -> sealsChecksums.getAsBoolean());
-  }
-
-  void watchChecksumSealing(BooleanSupplier pending) {
-    sealsChecksums = pending;
+        .filter(_ -> services.sealsChecksums());
   }
 
   /** The start of the last whole pass over the blobs. */

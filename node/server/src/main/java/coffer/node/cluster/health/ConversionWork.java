@@ -1,7 +1,7 @@
 package coffer.node.cluster.health;
 
-import coffer.node.cluster.status.Activity;
-import coffer.node.cluster.status.Activity.Kind;
+import coffer.node.cluster.report.Activity;
+import coffer.node.cluster.report.Activity.Kind;
 import coffer.node.index.conversion.ConversionProgress;
 import coffer.node.index.conversion.ConversionProgress.Stage;
 import java.util.List;

@@ -1,8 +1,8 @@
 package coffer.node.cluster.health;
 
 import coffer.metrics.Metrics;
-import coffer.node.cluster.status.DiskRoom;
-import coffer.node.cluster.status.DriveReport;
+import coffer.node.cluster.report.DiskRoom;
+import coffer.node.cluster.report.DriveReport;
 import coffer.node.storage.drive.DriveStatus;
 import java.util.HashMap;
 import java.util.List;

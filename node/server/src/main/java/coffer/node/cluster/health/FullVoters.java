@@ -1,6 +1,6 @@
 package coffer.node.cluster.health;
 
-import coffer.node.cluster.status.DriveReport;
+import coffer.node.cluster.report.DriveReport;
 import coffer.node.cluster.topology.VoterPolicy;
 import java.util.List;
 import java.util.Optional;

@@ -2,10 +2,10 @@ package coffer.node.cluster.health;
 
 import coffer.metrics.Metrics;
 import coffer.node.cluster.status.BlobCounts;
-import coffer.node.cluster.status.CanFail;
 import coffer.node.cluster.status.ClusterStatus;
-import coffer.node.cluster.status.Condition;
 import coffer.node.cluster.status.ConditionKind;
+import coffer.node.cluster.status.HealthCondition;
+import coffer.node.cluster.tolerance.CanFail;
 import coffer.node.peer.placement.Tolerance;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** The health as metrics. What is not known has no series. */
 public final class HealthMetrics {
   private static final Map<List<String>, Long> NOT_ASKED_YET =
-      Map.of(labels(ConditionKind.BLOBS_UNKNOWN.name(), Condition.Severity.UNKNOWN), 1L);
+      Map.of(labels(ConditionKind.BLOBS_UNKNOWN.name(), HealthCondition.Severity.UNKNOWN), 1L);
 
   private HealthMetrics() {}
 
@@ -94,7 +94,7 @@ public final class HealthMetrics {
     return series;
   }
 
-  private static List<String> labels(String name, Condition.Severity severity) {
+  private static List<String> labels(String name, HealthCondition.Severity severity) {
     return List.of(name, severity.name().toLowerCase(Locale.ROOT));
   }
 

@@ -1,6 +1,6 @@
 package coffer.node.cluster.health;
 
-import coffer.node.cluster.status.KeyChange;
+import coffer.node.cluster.report.LatestKeyChange;
 import java.time.Duration;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Decides whether this node's keys, users and policies are fresh enough to judge a request.
  * Thread-safe; never blocks.
  *
- * <p>Nodes pass on the latest {@link KeyChange} with every status question and answer, so it
+ * <p>Nodes pass on the latest {@link LatestKeyChange} with every status question and answer, so it
  * reaches a node over any chain of links, even if Raft does not. While this node lacks that change,
  * requests wait for it. They are refused once it is plain that it will not come soon.
  *
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The keys are <em>confirmed</em> as of the time when a node last heard from the leader, if this
  * node has the latest change that the other knew then.
  */
-final class KeyFreshness {
+public final class KeyFreshness {
   /** Longer than an election. */
   static final Duration AGE_MAX = Duration.ofSeconds(10);
 
@@ -74,14 +74,14 @@ final class KeyFreshness {
   }
 
   /** Notes a change that this node has applied, or that came with another node's question. */
-  synchronized void learn(KeyChange change) {
+  synchronized void learn(LatestKeyChange change) {
     long age = TimeUnit.MILLISECONDS.toNanos(change.ageMillis());
     confirmedNanosByIndex.merge(change.index(), nanoTime.getAsLong() - age, Math::max);
     expire();
   }
 
   /** Notes an answer. Only one that was asked for after a pause tells what happened during it. */
-  synchronized void learn(KeyChange change, long askedNanos) {
+  synchronized void learn(LatestKeyChange change, long askedNanos) {
     learn(change);
     if (askedNanos - wokeNanos >= 0) {
       informed = true;
@@ -99,10 +99,12 @@ final class KeyFreshness {
   }
 
   /** What this node passes on. */
-  synchronized Optional<KeyChange> latest() {
+  synchronized Optional<LatestKeyChange> latest() {
     long now = nanoTime.getAsLong();
     return Optional.ofNullable(confirmedNanosByIndex.lastEntry())
-        .map(last -> new KeyChange(last.getKey(), Math.ceilDiv(now - last.getValue(), 1_000_000)));
+        .map(
+            last ->
+                new LatestKeyChange(last.getKey(), Math.ceilDiv(now - last.getValue(), 1_000_000)));
   }
 
   /**
@@ -123,7 +125,7 @@ final class KeyFreshness {
   }
 
   /** Whether a request can be judged at once. */
-  boolean isFresh() {
+  public boolean isFresh() {
     return isInformed() && applied.getAsLong() >= requiredIndex;
   }
 
@@ -133,12 +135,12 @@ final class KeyFreshness {
   }
 
   /** The last confirmation since the start, by the monotonic clock. */
-  OptionalLong confirmedNanos() {
+  public OptionalLong confirmedNanos() {
     return confirmedNanos;
   }
 
   /** Whether the last confirmation still holds. */
-  boolean isConfirmed() {
+  public boolean isConfirmed() {
     return isConfirmedWithin(CONFIRMED_FOR);
   }
 
@@ -148,7 +150,7 @@ final class KeyFreshness {
   }
 
   /** Completes with true at the next confirmation, or with false to refuse. */
-  synchronized CompletionStage<Boolean> awaitConfirmed() {
+  public synchronized CompletionStage<Boolean> awaitConfirmed() {
     if (confirmation.isDone()) {
       confirmation = new CompletableFuture<>();
       pollConfirmation(confirmation, nanoTime.getAsLong());
@@ -176,7 +178,7 @@ final class KeyFreshness {
   }
 
   /** Completes with true when this node has the changes known by now, or with false to refuse. */
-  synchronized CompletionStage<Boolean> awaitFresh() {
+  public synchronized CompletionStage<Boolean> awaitFresh() {
     long index = isInformed() ? requiredIndex : Long.MAX_VALUE;
     var wait = lastWait;
     if (wait == null || wait.index() != index || wait.fresh().isDone()) {

@@ -1,24 +1,18 @@
 package coffer.node.cluster.health;
 
 import coffer.leniency.Strictness;
-import coffer.node.cluster.census.Census;
+import coffer.node.cluster.census.BlobCensus;
 import coffer.node.cluster.census.CensusTaker;
 import coffer.node.cluster.census.Holding;
 import coffer.node.cluster.census.NodeCopies;
 import coffer.node.cluster.census.ReadFindings;
-import coffer.node.cluster.status.Activity;
-import coffer.node.cluster.status.Background;
-import coffer.node.cluster.status.ClusterStatusSource;
-import coffer.node.cluster.status.ClusterStatusSource.Copies;
-import coffer.node.cluster.status.Findings;
-import coffer.node.cluster.status.NodeStatus;
-import coffer.node.cluster.status.OverloadReport;
-import coffer.node.cluster.status.PeerView;
-import coffer.node.cluster.status.Progress;
+import coffer.node.cluster.report.Activity;
+import coffer.node.cluster.report.Background;
+import coffer.node.cluster.report.NodeFindings;
+import coffer.node.cluster.report.NodeProgress;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.index.GroupRows;
 import coffer.node.index.IndexNode;
-import coffer.node.peer.Members;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.tls.CertificateState;
@@ -35,13 +29,12 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
-/** A node's report on itself: the state of its drives and rows, its counts of blobs, its repair. */
+/**
+ * What a node finds out about itself: the state of its drives and rows, its counts of blobs, its
+ * repair.
+ */
 final class LocalHealth implements AutoCloseable {
   private final NodeHealth.Parts parts;
   private final NodeConfiguration settings;
@@ -53,15 +46,13 @@ final class LocalHealth implements AutoCloseable {
   private final List<CensusTaker> takers;
   private final BackgroundWork work;
   private final TrialWrites trialWrites;
-  private final ClusterStatusSource source;
-  private volatile Supplier<Optional<OverloadReport>> overload = Optional::empty;
+
   private volatile List<String> emptyGroups = List.of();
 
   /**
-   * @param members under the names that the status shows
    * @param recount the least pause after a count that found nothing
    */
-  LocalHealth(NodeHealth.Parts parts, Members members, NodeCopies nodes, Duration recount) {
+  LocalHealth(NodeHealth.Parts parts, ServiceSources services, NodeCopies nodes, Duration recount) {
     this.parts = parts;
     settings = parts.settings();
     index = parts.index();
@@ -79,12 +70,7 @@ final class LocalHealth implements AutoCloseable {
             .toList();
     disk.onServiceChange(() -> takers.forEach(CensusTaker::restart));
     trialWrites = new TrialWrites(settings.data(), index::appliedEntries, System::nanoTime);
-    work = new BackgroundWork(parts, groups);
-    source = new ClusterStatusSource(members, index, disk, parts.time(), settings.rootKey());
-  }
-
-  void simulateZones(boolean declared) {
-    source.simulateZones(declared);
+    work = new BackgroundWork(parts, groups, services);
   }
 
   /** Starts scrubbing, with the least pause between two scrubs. */
@@ -109,37 +95,15 @@ final class LocalHealth implements AutoCloseable {
         && disk.status().stream().anyMatch(drive -> drive.state().inService());
   }
 
-  void watchOverload(Supplier<Optional<OverloadReport>> from) {
-    overload = from;
-  }
-
-  boolean isOverloaded() {
-    return overload.get().isPresent();
-  }
-
-  /** See {@link ClusterStatusSource#own}. */
-  NodeStatus report(
-      Findings found,
-      Copies copies,
-      @Nullable Integer zoneMembers,
-      Set<String> unheard,
-      @Nullable PeerView peerView) {
-    return source.own(found, copies, background(), zoneMembers, unheard, overload.get(), peerView);
-  }
-
   /** The state of the repair; a node without one misses nothing. */
-  Copies repair(long unmoved) {
+  ReportAssembly.PieceCounts repair(long unmoved) {
     var repair = parts.healing().get().map(Healing::progress);
-    return new Copies(
+    return new ReportAssembly.PieceCounts(
         repair.map(progress -> progress.missing() + progress.lost()).orElse(0L),
         repair.map(Healing.Progress::healed).orElse(0L),
         unmoved,
         repair.map(progress -> progress.lastFullComparison().isPresent()).orElse(true),
         work.scrubbed().map(Instant::toEpochMilli).orElse(0L));
-  }
-
-  void watchChecksumSealing(BooleanSupplier pending) {
-    work.watchChecksumSealing(pending);
   }
 
   Background background() {
@@ -172,11 +136,11 @@ final class LocalHealth implements AutoCloseable {
   }
 
   /** Never blocks. */
-  Findings findings(Progress progress) {
+  NodeFindings findings(NodeProgress progress) {
     return findings(index.view().map(), disk.drivesAbsent(), censuses(), progress);
   }
 
-  List<Census> censuses() {
+  List<BlobCensus> censuses() {
     return takers.stream().flatMap(taker -> taker.latest().stream()).toList();
   }
 
@@ -184,19 +148,20 @@ final class LocalHealth implements AutoCloseable {
   private Optional<Activity> move() {
     var counted = censuses();
     long moving = counted.stream().mapToLong(one -> one.in(Holding.State.MOVING)).sum();
-    long all = counted.stream().mapToLong(Census::blobs).sum();
-    long open = counted.stream().mapToLong(Census::incomplete).sum();
+    long all = counted.stream().mapToLong(BlobCensus::blobs).sum();
+    long open = counted.stream().mapToLong(BlobCensus::incomplete).sum();
     Integer percent = all < open || all == 0 ? null : (int) (100 * (all - open) / all);
     return moving == 0
         ? Optional.empty()
         : Optional.of(new Activity(Activity.Kind.MOVE.label(), percent, null, null, null));
   }
 
-  /** As {@link #findings(Progress)}, with what the caller has looked up already. */
-  Findings findings(ClusterMap map, int drivesAbsent, List<Census> censuses, Progress progress) {
+  /** As {@link #findings(NodeProgress)}, with what the caller has looked up already. */
+  NodeFindings findings(
+      ClusterMap map, int drivesAbsent, List<BlobCensus> censuses, NodeProgress progress) {
     var damage = groups.stream().map(GroupRows::damage).toList();
     var swept = parts.quarantine().state();
-    return new Findings(
+    return new NodeFindings(
         // A standalone node with one drive has no other copies: its census shows them as lost.
         index.members().isPresent() || !map.layouts().isEmpty()
             ? parts.copies().damaged().size()
@@ -220,7 +185,7 @@ final class LocalHealth implements AutoCloseable {
         groups.stream()
             .map(GroupRows::scope)
             .distinct()
-            .collect(Collectors.toMap(Scope::id, scope -> Census.Basis.placement(map, scope))),
+            .collect(Collectors.toMap(Scope::id, scope -> BlobCensus.Basis.placement(map, scope))),
         drivesAbsent,
         shortScopes(),
         settings.clients().strictness() == Strictness.STRICT);

@@ -9,21 +9,17 @@ import coffer.node.cluster.census.OwnShare;
 import coffer.node.cluster.check.NodePace;
 import coffer.node.cluster.check.Question;
 import coffer.node.cluster.check.StoreCheck;
-import coffer.node.cluster.status.Background;
+import coffer.node.cluster.presence.PeerTable;
+import coffer.node.cluster.report.Background;
+import coffer.node.cluster.report.Reports;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.cluster.status.LayoutStatus;
-import coffer.node.cluster.status.OverloadReport;
-import coffer.node.cluster.status.Reports;
-import coffer.node.cluster.status.Safeguards;
-import coffer.node.cluster.status.SecretsStanding;
-import coffer.node.cluster.status.SettingDigests;
-import coffer.node.cluster.status.TargetBacklog;
-import coffer.node.cluster.status.TrustHealth;
+import coffer.node.cluster.status.StoreFacts;
+import coffer.node.cluster.tolerance.Safeguards;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.folder.mirror.Mirrors;
 import coffer.node.index.IndexNode;
 import coffer.node.index.LastBackup;
-import coffer.node.object.dependents.PendingDeletions;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerServer;
 import coffer.node.runtime.clock.NodeClock;
@@ -41,17 +37,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
- * The health of a store as one of its nodes sees it. Each node reports on itself ({@link
- * LocalHealth}), a {@link Survey} gathers the reports, and {@link ClusterStatus} judges them. A
- * standalone node is a cluster of one. Once it has started, no method but {@link #close} blocks.
+ * The health of a store as one of its nodes sees it. Each node finds out about itself ({@link
+ * LocalHealth}), a {@link HealthSurvey} gathers the reports, and {@link ClusterStatus#of} judges
+ * them. A standalone node is a cluster of one. Once it has started, no method but {@link #close}
+ * blocks.
  */
 public final class NodeHealth implements AutoCloseable {
   /** Enough for one scrape of the metrics. A status also has facts that are in no report. */
@@ -61,16 +55,13 @@ public final class NodeHealth implements AutoCloseable {
   private final Optional<Peers> peers;
   private final Optional<Mirrors> mirrors;
   private final Optional<String> keyFileSystem;
+  private final ServiceSources services = new ServiceSources();
   private final NodeCopies copies;
   private final LocalHealth local;
-  private final Survey survey;
+  private final HealthSurvey survey;
   private final StoreCheck check;
   private final ClusterPace pace;
-  private volatile Supplier<List<TargetBacklog>> backlogs = List::of;
-  private volatile BooleanSupplier paused = () -> false;
-  private volatile Supplier<Optional<PendingDeletions.Dependents>> keyDependents = Optional::empty;
-  private volatile Supplier<Optional<TrustHealth>> trust = Optional::empty;
-  private volatile Supplier<SecretsStanding> secrets = () -> SecretsStanding.SAFE;
+
   private volatile Optional<Judgement> lastJudgement = Optional.empty();
 
   private record Judgement(Reports reports, ClusterStatus status, long madeNanos) {
@@ -105,7 +96,8 @@ public final class NodeHealth implements AutoCloseable {
    *
    * @param zoneMembers the number of nodes that are up in the zone's actor cluster
    */
-  public record Peers(PeerServer server, PeerCalls calls, IntSupplier zoneMembers) {}
+  public record Peers(
+      PeerServer server, PeerCalls calls, PeerTable table, IntSupplier zoneMembers) {}
 
   /**
    * @param peers empty for a standalone node
@@ -122,16 +114,16 @@ public final class NodeHealth implements AutoCloseable {
       var others = peers.get();
       keyFileSystem = Optional.empty();
       copies = new ClusterCopies(own, view, others.calls());
-      local = new LocalHealth(parts, index.members().orElseThrow(), copies, Duration.ofSeconds(3));
-      survey = new PeerSurvey(parts, others, local, this::judge);
+      local = new LocalHealth(parts, services, copies, Duration.ofSeconds(3));
+      survey = new MemberSurvey(parts, others, local, services, this::judge);
       pace = new ClusterPace(parts.pacing(), view, others.calls());
     } else {
-      var named = new AloneReport(view);
+
       keyFileSystem = fileSystemOf(parts.settings().rootKey());
       copies = own;
-      local = new LocalHealth(parts, named, copies, Duration.ofHours(1));
-      survey = new SoleSurvey(parts, named, local, this::judge);
-      pace = new ClusterPace(parts.pacing(), named, PeerCalls.NONE);
+      local = new LocalHealth(parts, services, copies, Duration.ofHours(1));
+      survey = new StandaloneSurvey(parts, local, services, this::judge);
+      pace = new ClusterPace(parts.pacing(), new StandaloneName(view), PeerCalls.NONE);
     }
     var asked = peers.map(others -> new StoreCheck.Peers(others.calls(), index::caughtUp));
     var keys = new KeyStates(index.keyRing());
@@ -162,46 +154,11 @@ public final class NodeHealth implements AutoCloseable {
     survey.start();
   }
 
-  /** As {@link coffer.node.cluster.status.ClusterStatusSource#simulateZones}. */
-  public void simulateZones(boolean declared) {
-    local.simulateZones(declared);
-  }
-
-  /** Adds this node's overload to its reports from now on; the source must not block. */
-  public void watchOverload(Supplier<Optional<OverloadReport>> source) {
-    local.watchOverload(source);
-  }
-
-  /** Adds the backlogs of events, which every node has; the source must not block. */
-  public void watchBacklogs(Supplier<List<TargetBacklog>> source) {
-    backlogs = source;
-  }
-
-  /** Adds the pause of a restored or copied store; the source must not block. */
-  public void watchPause(BooleanSupplier source) {
-    paused = source;
-  }
-
-  /** Adds the certificate authority and failed handshakes; the source must not block. */
-  public void watchTrust(Supplier<Optional<TrustHealth>> source) {
-    trust = source;
-  }
-
-  /** Adds the objects under keys that await deletion; the source must not block. */
-  public void watchKeyDependents(Supplier<Optional<PendingDeletions.Dependents>> source) {
-    keyDependents = source;
-  }
-
-  /** Adds whether old checksums are still being sealed; the source must not block. */
-  public void watchChecksumSealing(BooleanSupplier pending) {
-    local.watchChecksumSealing(pending);
-  }
-
   /** Asks all nodes now; for those that take more than a moment, their last answers count. */
   public CompletionStage<ClusterStatus> status() {
     parts.disk().probeIdleDrives();
     // An overloaded node is late enough with its answer.
-    boolean waits = !local.isOverloaded();
+    boolean waits = services.overload().isEmpty();
     return parts.shortWrites().settled().thenCompose(_ -> survey.ask(waits)).thenApply(this::judge);
   }
 
@@ -220,27 +177,24 @@ public final class NodeHealth implements AutoCloseable {
   }
 
   private ClusterStatus judge(Reports reports) {
-    var mirrored = mirrors.map(Mirrors::status);
-    boolean keyOnDrive = keyFileSystem.filter(this::hasDriveOn).isPresent();
-    var own = new Safeguards(parts.settings().upkeep().minRedundancy(), mirrored, keyOnDrive);
-    var status = ClusterStatus.of(parts.store(), reports, own).with(parts.layouts().get());
-    status = status.with(parts.index().chosenGroups());
-    status = lastBackup().map(status::with).orElse(status);
-    var erasure = parts.index().erasures().status();
-    if (erasure.isPresent()) {
-      status = status.with(erasure.get(), parts.time().dates().instant());
-    }
-    status = keyDependents.get().map(status::with).orElse(status);
-    if (parts.index().isReadOnly()) {
-      status = status.asReadOnly();
-    }
-    status = paused.getAsBoolean() ? status.asPaused() : status;
-    status = status.with(secrets.get());
-    var trustHealth = trust.get();
-    if (trustHealth.isPresent()) {
-      status = status.with(trustHealth.get(), reports.members());
-    }
-    return mirrored.map(status::with).orElse(status).with(backlogs.get());
+    var index = parts.index();
+    var safeguards =
+        new Safeguards(
+            parts.settings().upkeep().minRedundancy(),
+            mirrors.map(Mirrors::status),
+            keyFileSystem.filter(this::hasDriveOn).isPresent());
+    var store =
+        new StoreFacts(
+            parts.store(),
+            safeguards,
+            parts.layouts().get(),
+            index.chosenGroups(),
+            lastBackup(),
+            index.erasures().status(),
+            services.keyDependents(),
+            index.isReadOnly(),
+            parts.time().dates().instant());
+    return ClusterStatus.of(reports, store, services.facts());
   }
 
   /** Does not block. */
@@ -252,23 +206,9 @@ public final class NodeHealth implements AutoCloseable {
     return parts.disk().status().stream().anyMatch(drive -> fileSystem.equals(drive.fileSystem()));
   }
 
-  /** Reports from now on what drives can give away of the root key and the root credentials. */
-  public void watchSecrets(Supplier<SecretsStanding> source) {
-    secrets = source;
-  }
-
-  /** Lets the other nodes compare their settings with this one's from now on. */
-  public void watchSettings(Supplier<SettingDigests> source) {
-    if (survey instanceof PeerSurvey ofCluster) {
-      ofCluster.watchSettings(source);
-    }
-  }
-
   /** Tells the other nodes not to count on this one, which is about to stop. */
   public void announceStop() {
-    if (survey instanceof PeerSurvey ofCluster) {
-      ofCluster.announceStop();
-    }
+    survey.announceStop();
   }
 
   /** Whether this node can serve any bucket. */
@@ -276,38 +216,14 @@ public final class NodeHealth implements AutoCloseable {
     return (local.canWrite() || parts.index().isReadOnly()) && survey.ready();
   }
 
-  /**
-   * Empty if this node's keys, users and policies are current. Otherwise the wait for them, which
-   * ends with false if requests must be refused.
-   */
-  public Optional<CompletionStage<Boolean>> keysCatchingUp() {
-    return survey instanceof PeerSurvey cluster && !cluster.keys().isFresh()
-        ? Optional.of(cluster.keys().awaitFresh())
-        : Optional.empty();
+  /** How current this node's keys, users and policies are; empty on a standalone node. */
+  public Optional<KeyFreshness> keys() {
+    return survey.keys();
   }
 
-  /** Whether the region has confirmed this node's keys in the last seconds. */
-  public boolean keysConfirmed() {
-    return !(survey instanceof PeerSurvey cluster) || cluster.keys().isConfirmed();
-  }
-
-  /** The wait for {@link #keysConfirmed}, which ends with false if requests must be refused. */
-  public CompletionStage<Boolean> awaitKeysConfirmed() {
-    return survey instanceof PeerSurvey cluster
-        ? cluster.keys().awaitConfirmed()
-        : CompletableFuture.completedStage(true);
-  }
-
-  /** The last such confirmation in a cluster since the start, by {@link System#nanoTime}. */
-  public OptionalLong keysConfirmedNanos() {
-    return survey instanceof PeerSurvey cluster
-        ? cluster.keys().confirmedNanos()
-        : OptionalLong.empty();
-  }
-
-  /** Number of other nodes that are not down. */
-  public int reached() {
-    return survey.reached();
+  /** Takes the sources that start after the health. */
+  public ServiceSources services() {
+    return services;
   }
 
   /** Number of copies that this node lacks, and that it has counted for nodes that are down. */

@@ -1,7 +1,7 @@
 package coffer.node.cluster.health;
 
 import coffer.metrics.Metrics;
-import coffer.node.cluster.status.Activity;
+import coffer.node.cluster.report.Activity;
 import coffer.node.runtime.pace.Pacing;
 import coffer.node.runtime.pace.Work;
 import java.util.HashMap;

@@ -1,45 +1,41 @@
 package coffer.node.cluster.health;
 
-import coffer.node.cluster.status.KeyChange;
-import coffer.node.cluster.status.NodeStatus;
-import coffer.node.cluster.status.Progress;
-import coffer.node.cluster.status.Reachability;
-import coffer.node.cluster.status.Reports;
+import coffer.node.cluster.presence.PeerMonitor;
+import coffer.node.cluster.presence.PeerTable;
+import coffer.node.cluster.report.LatestKeyChange;
+import coffer.node.cluster.report.NodeProgress;
+import coffer.node.cluster.report.NodeReport;
+import coffer.node.cluster.report.Reports;
 import coffer.node.index.IndexNode;
-import coffer.node.peer.Member;
 import coffer.node.peer.route.WireJson;
 import coffer.node.runtime.clock.ConditionTimer;
-import java.nio.charset.StandardCharsets;
+import coffer.node.runtime.clock.NodeClock;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Derives the {@link Progress} of a node in a cluster from the status calls that nodes exchange
+ * Derives the {@link NodeProgress} of a node in a cluster from the status calls that nodes exchange
  * anyway. It makes no call of its own, and never waits for the disk.
  */
-final class ProgressWatch {
-  /** The number of {@linkplain Reachability#TICK the monitor's ticks} in one of this watch. */
+final class ProgressWatch implements PeerMonitor.Gossip {
+  /** The number of {@linkplain PeerTable#TICK the monitor's ticks} in one of this watch. */
   static final int MONITOR_TICKS = 2;
 
   /** The pause between the calls of {@link #tick}. */
-  static final Duration TICK = Reachability.TICK.multipliedBy(MONITOR_TICKS);
+  static final Duration TICK = PeerTable.TICK.multipliedBy(MONITOR_TICKS);
 
   /**
    * A little less than the grace of {@link Readiness}, so the status says why a node is unready.
    */
   private static final Duration CUT_OFF_AFTER = Duration.ofSeconds(4);
 
-  /** Every node calls every other each second, and probes one that is slow to answer. */
-  private static final Duration UNLINKED_AFTER = Duration.ofSeconds(3);
-
   private final IndexNode index;
+  private final PeerTable table;
+  private final NodeClock time;
   private final IndexNode.Replica region;
   private final BooleanSupplier diskStalled;
   private final BooleanSupplier diskFailing;
@@ -50,12 +46,18 @@ final class ProgressWatch {
 
   private final ConditionTimer cutOffTimer =
       new ConditionTimer(System::nanoTime, TICK, CUT_OFF_AFTER);
-  private final Map<String, ConditionTimer> linkTimers = new HashMap<>();
-  private volatile boolean lastinglyCutOff;
-  private volatile List<String> unlinked = List.of();
 
-  ProgressWatch(IndexNode index, BooleanSupplier diskStalled, BooleanSupplier diskFailing) {
+  private volatile boolean lastinglyCutOff;
+
+  ProgressWatch(
+      IndexNode index,
+      PeerTable table,
+      NodeClock time,
+      BooleanSupplier diskStalled,
+      BooleanSupplier diskFailing) {
     this.index = index;
+    this.table = table;
+    this.time = time;
     this.diskStalled = diskStalled;
     this.diskFailing = diskFailing;
     region = index.replicas().getFirst();
@@ -79,15 +81,10 @@ final class ProgressWatch {
   /**
    * As {@link ReplicaWatch#tick}.
    *
-   * @param linked ids of the nodes that answer calls, and have made one in this tick
    * @param cutOff by {@link Readiness#isCutOff}
    */
-  void tick(Reports reports, Set<String> linked, boolean cutOff) {
-    var self = index.view().self().nodeId();
-    var others =
-        reports.members().stream().map(Member::nodeId).filter(id -> !id.equals(self)).toList();
-    linkTimers.keySet().retainAll(Set.copyOf(others));
-    unlinked = others.stream().filter(id -> linkTimer(id).hasLasted(!linked.contains(id))).toList();
+  void tick(Reports reports, boolean cutOff) {
+    var unlinked = table.unlinked();
     boolean regionBehind = diskStalled.getAsBoolean() || replicas.getFirst().isBehind();
     replicas.forEach(replica -> replica.tick(reports, unlinked, regionBehind));
     lastinglyCutOff = cutOffTimer.hasLasted(cutOff);
@@ -98,12 +95,7 @@ final class ProgressWatch {
     }
   }
 
-  private ConditionTimer linkTimer(String nodeId) {
-    return linkTimers.computeIfAbsent(
-        nodeId, _ -> new ConditionTimer(System::nanoTime, TICK, UNLINKED_AFTER));
-  }
-
-  Progress progress() {
+  NodeProgress progress() {
     var behind =
         replicas.stream()
             .filter(
@@ -112,51 +104,55 @@ final class ProgressWatch {
                         || (replica.group().equals(region.group()) && keys.isOutdated()))
             .map(ReplicaWatch::group)
             .toList();
-    return new Progress(
+    return new NodeProgress(
         diskStalled.getAsBoolean(),
         diskFailing.getAsBoolean(),
         lastinglyCutOff,
         behind,
-        unlinked,
+        table.unlinked(),
         latestKeyChange().orElse(null));
   }
 
-  private Optional<KeyChange> ownKeyChange() {
+  private Optional<LatestKeyChange> ownKeyChange() {
     return region
         .log()
         .leaderSilence()
-        .map(silence -> new KeyChange(index.lastKeyChange(), silence.toMillis()));
+        .map(silence -> new LatestKeyChange(index.lastKeyChange(), silence.toMillis()));
   }
 
-  private Optional<KeyChange> latestKeyChange() {
+  private Optional<LatestKeyChange> latestKeyChange() {
     ownKeyChange().ifPresent(keys::learn);
     return keys.latest();
   }
 
   /** Whether the report names the latest change of keys, users or policies that is known here. */
-  boolean hasLatestKeyChange(NodeStatus report) {
+  boolean hasLatestKeyChange(NodeReport report) {
     return latestKeyChange()
-        .map(KeyChange::index)
+        .map(LatestKeyChange::index)
         .equals(
-            Optional.ofNullable(report.findings().progress().keyChange()).map(KeyChange::index));
+            Optional.ofNullable(report.findings().progress().keyChange())
+                .map(LatestKeyChange::index));
   }
 
   /** The body of a status question, for a node that can be called but cannot call. */
-  byte[] question() {
-    return latestKeyChange().map(WireJson::text).orElse("").getBytes(StandardCharsets.UTF_8);
+  @Override
+  public byte[] question() {
+    return latestKeyChange().map(WireJson::bytes).orElse(new byte[0]);
   }
 
   void onQuestion(String nodeId, byte[] body) {
     if (body.length > 0 && sharesHistory(nodeId)) {
-      keys.learn(WireJson.parse(body, KeyChange.class));
+      keys.learn(WireJson.parse(body, LatestKeyChange.class));
     }
   }
 
-  void onAnswer(NodeStatus report, long askedNanos) {
+  @Override
+  public void onAnswer(NodeReport report, long askedNanos) {
     var change = report.findings().progress().keyChange();
     if (change != null && sharesHistory(report.id())) {
       keys.learn(change, askedNanos);
     }
+    time.observe(report.id(), report.clock());
   }
 
   /** An index in another history names an entry that this node will never get. */

@@ -1,6 +1,6 @@
 package coffer.node.cluster.health;
 
-import coffer.node.cluster.status.Activity;
+import coffer.node.cluster.report.Activity;
 import coffer.node.runtime.pace.Pacing;
 import coffer.node.runtime.pace.Throttle;
 import coffer.node.runtime.pace.Work;

@@ -1,9 +1,9 @@
 package coffer.node.cluster.health;
 
-import coffer.node.cluster.status.DriveReport;
-import coffer.node.cluster.status.NodeStatus;
-import coffer.node.cluster.status.Progress;
-import coffer.node.cluster.status.Reports;
+import coffer.node.cluster.report.DriveReport;
+import coffer.node.cluster.report.NodeProgress;
+import coffer.node.cluster.report.NodeReport;
+import coffer.node.cluster.report.Reports;
 import coffer.node.index.IndexNode;
 import coffer.node.index.log.LogPeer;
 import coffer.node.runtime.clock.ConditionTimer;
@@ -39,13 +39,13 @@ final class ReplicaWatch {
   /**
    * To be called at each {@link ProgressWatch#TICK}, by one thread. Never blocks.
    *
-   * @param unlinked as in {@link Progress}
+   * @param unlinked as in {@link NodeProgress}
    * @param regionBehind whether this node does not keep up with the region
    */
   void tick(Reports reports, List<String> unlinked, boolean regionBehind) {
     var log = replica.log();
     var led = reports.ledVoters(group());
-    long latest = led.stream().mapToLong(NodeStatus.Group::applied).max().orElse(0);
+    long latest = led.stream().mapToLong(NodeReport.Group::applied).max().orElse(0);
     late = lag.isLate(replica.rows().applied().index(), latest);
     detached =
         silence.hasLasted(
@@ -80,7 +80,7 @@ final class ReplicaWatch {
                     .filter(node -> node.raftPeer().equals(voter.id()))
                     .findFirst()
                     .map(node -> reports.byNode().get(node.nodeId()))
-                    .map(NodeStatus::drives)
+                    .map(NodeReport::drives)
                     .flatMap(drives -> drives.stream().findFirst()))
         .toList();
   }

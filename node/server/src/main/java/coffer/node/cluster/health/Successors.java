@@ -1,8 +1,8 @@
 package coffer.node.cluster.health;
 
-import coffer.node.cluster.status.Findings;
-import coffer.node.cluster.status.NodeStatus;
-import coffer.node.cluster.status.Reports;
+import coffer.node.cluster.report.NodeFindings;
+import coffer.node.cluster.report.NodeReport;
+import coffer.node.cluster.report.Reports;
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.Scope;
@@ -55,7 +55,7 @@ final class Successors {
         var brokenLinks =
             Optional.ofNullable(reports.byNode().get(node.nodeId()))
                 .filter(report -> !reports.recency().slow().contains(report.id()))
-                .map(NodeStatus::findings)
+                .map(NodeReport::findings)
                 .filter(found -> canLead(group, found))
                 .map(found -> found.progress().unlinked())
                 .map(countCallers);
@@ -83,7 +83,7 @@ final class Successors {
         .map(Voter::raftPeer);
   }
 
-  private static boolean canLead(String group, Findings found) {
+  private static boolean canLead(String group, NodeFindings found) {
     var progress = found.progress();
     return !found.diskFull()
         && progress.keepsUpWith(group)

@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /** The calls between nodes for what they hold and can hold, both sides. */
 final class CapacityCalls {
@@ -99,14 +98,6 @@ final class CapacityCalls {
                     .map(node -> STORED.askAll(calls, List.of(node), group.name()).join())
                     .flatMap(replies -> replies.values().stream())
                     .findFirst());
-  }
-
-  /** As {@link Region#unreachable}. Never blocks. */
-  Set<String> unreachable() {
-    return members.others().stream()
-        .filter(node -> !calls.reachable(node))
-        .map(Member::nodeId)
-        .collect(Collectors.toSet());
   }
 
   private Optional<StoredBytes> counted(Group group) {

@@ -1,5 +1,6 @@
 package coffer.node.cluster.layout;
 
+import coffer.node.cluster.presence.PeerState;
 import coffer.node.index.IndexNode;
 import coffer.node.index.record.NodeCapacity;
 import coffer.node.index.record.StoredLayouts;
@@ -9,9 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** The region of a running node. */
-record IndexRegion(IndexNode index, CapacityCalls calls) implements Region {
+record IndexRegion(IndexNode index, CapacityCalls calls, Function<String, PeerState> peers)
+    implements Region {
   @Override
   public boolean leads() {
     return index.index().leads(new Scope.Region().id());
@@ -37,9 +41,20 @@ record IndexRegion(IndexNode index, CapacityCalls calls) implements Region {
     return index.view().stored();
   }
 
+  /** These are the nodes that are down. One that is not judged yet stays in or out, as it is. */
   @Override
-  public Set<String> unreachable() {
-    return calls.unreachable();
+  public Set<String> away() {
+    var out = index.view().map().out();
+    return index.view().others().stream()
+        .map(Member::nodeId)
+        .filter(
+            id ->
+                switch (peers.apply(id)) {
+                  case UP, SLOW -> false;
+                  case UNJUDGED -> out.contains(id);
+                  case DOWN -> true;
+                })
+        .collect(Collectors.toSet());
   }
 
   @Override

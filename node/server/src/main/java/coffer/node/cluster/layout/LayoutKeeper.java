@@ -57,11 +57,11 @@ final class LayoutKeeper {
       planned = Optional.empty();
       return false;
     }
-    // A member that joins while the others are asked must not pass for a silent one.
+    // A member that joins while the others are asked must not pass for one without capacity.
     var members = region.members();
     var answers = region.capacities();
     var stored = region.stored();
-    seen.note(members, answers, nanos.getAsLong());
+    seen.note(members, region.away(), answers, nanos.getAsLong());
     var next = stored.with(seen.basis(members, stored, clock.instant()));
     var input = new Input(members, next.basis(), seen.awaited(next.basis()));
     if (planning.isPlain(members, next) || planned.equals(Optional.of(input))) {
@@ -81,7 +81,7 @@ final class LayoutKeeper {
   /** Keeps counting for how long nodes are away or back, in case this node leads later. */
   private void follow() {
     if (region.knowsMembers()) {
-      seen.follow(region.members(), region.unreachable(), region.stored(), nanos.getAsLong());
+      seen.follow(region.members(), region.away(), region.stored(), nanos.getAsLong());
     } else {
       seen = new Observations(outAfter);
     }

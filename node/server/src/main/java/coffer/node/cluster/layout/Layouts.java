@@ -2,7 +2,8 @@ package coffer.node.cluster.layout;
 
 import coffer.metrics.Metrics;
 import coffer.node.cluster.check.LayoutReport;
-import coffer.node.cluster.status.DriveCapacity;
+import coffer.node.cluster.presence.PeerState;
+import coffer.node.cluster.report.DriveCapacity;
 import coffer.node.cluster.status.LayoutStatus;
 import coffer.node.index.GroupRows;
 import coffer.node.index.IndexNode;
@@ -19,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
@@ -46,6 +48,7 @@ public final class Layouts implements AutoCloseable {
    * The parts of the node that layouts are made from.
    *
    * @param drives must not block
+   * @param peers the judgement of the other node with an id; must not block
    * @param codedFromBirth whether the store has layouts and codes without being asked
    * @param outAfter how long a node may be away before its data is rebuilt on the others
    */
@@ -53,6 +56,7 @@ public final class Layouts implements AutoCloseable {
       IndexNode index,
       Supplier<List<DriveStatus>> drives,
       PeerCalls calls,
+      Function<String, PeerState> peers,
       boolean codedFromBirth,
       Duration outAfter,
       int minRedundancy,
@@ -69,7 +73,7 @@ public final class Layouts implements AutoCloseable {
             parts.calls(),
             () -> DriveCapacity.of(parts.drives().get()),
             GroupRows.of(index));
-    var region = new IndexRegion(index, calls);
+    var region = new IndexRegion(index, calls, parts.peers());
     keeper = new LayoutKeeper(region, planning, parts.outAfter(), clock, System::nanoTime);
     answers = new LayoutAnswers(region, planning, parts.minRedundancy(), clock);
     // Leaders change and disks fill up; the status says so, and the next round tries again.

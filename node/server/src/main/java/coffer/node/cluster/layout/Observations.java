@@ -19,14 +19,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What this node has seen of the others, on its monotonic clock, and the basis of layouts that
- * follows from it. It also observes while it follows, since frequent elections would otherwise keep
- * every node from going out. For one thread.
+ * For how long nodes have been away or back, and their capacities, on this node's monotonic clock;
+ * and the basis of layouts that follows from it. It also counts while another node leads, since
+ * frequent elections would otherwise keep every node from going out. For one thread.
  */
 final class Observations {
   /** Capacities are stored in steps of this part, so that other people's files move no data. */
@@ -62,23 +61,23 @@ final class Observations {
   }
 
   /**
-   * Takes note of a round of questions.
+   * Takes note of a round as the leader.
    *
-   * @param answers by node id; the other members were silent
+   * @param answers the capacities that nodes have just told, by id
    */
-  void note(List<Member> members, Map<String, NodeCapacity> answers, long nanos) {
+  void note(List<Member> members, Set<String> away, Map<String, NodeCapacity> answers, long nanos) {
     latest.putAll(answers);
-    notePresence(members, answers::containsKey, nanos);
+    notePresence(members, away, nanos);
   }
 
   /**
-   * Takes note of who answers while another node leads, and forgets what only a leader keeps
+   * Takes note of who is away while another node leads, and forgets what only a leader keeps
    * current.
    */
-  void follow(List<Member> members, Set<String> unreachable, StoredLayouts stored, long nanos) {
+  void follow(List<Member> members, Set<String> away, StoredLayouts stored, long nanos) {
     Stream.of(latest, differingSinceNanos, heirSinceNanos).forEach(Map::clear);
-    notePresence(members, id -> !unreachable.contains(id), nanos);
-    if (!unreachable.isEmpty()) {
+    notePresence(members, away, nanos);
+    if (!away.isEmpty()) {
       // This restarts the time of those who are excused, as all are when this node is cut off.
       var _ = absent(members, stored.basis(), codeOf(stored));
     }
@@ -88,12 +87,12 @@ final class Observations {
     return stored.of(new Scope.Region()).flatMap(layout -> layout.current().code());
   }
 
-  private void notePresence(List<Member> members, Predicate<String> answers, long nanos) {
+  private void notePresence(List<Member> members, Set<String> away, long nanos) {
     nowNanos = nanos;
     var ids = members.stream().map(Member::nodeId).collect(Collectors.toSet());
     Stream.of(seen, latest, differingSinceNanos).forEach(byNode -> byNode.keySet().retainAll(ids));
     for (var id : ids) {
-      var now = new Seen(answers.test(id), nanos);
+      var now = new Seen(!away.contains(id), nanos);
       seen.merge(id, now, (before, _) -> before.up() == now.up() ? before : now);
     }
   }

@@ -24,8 +24,8 @@ interface Region {
 
   StoredLayouts stored();
 
-  /** The ids of the nodes that have stopped answering this one. It asks none of them. */
-  Set<String> unreachable();
+  /** The ids of the nodes that count as away. It asks none of them. */
+  Set<String> away();
 
   /** The capacities of the nodes that answer now, by id. */
   Map<String, NodeCapacity> capacities();

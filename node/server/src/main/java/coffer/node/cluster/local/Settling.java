@@ -1,7 +1,7 @@
 package coffer.node.cluster.local;
 
-import coffer.node.cluster.status.Condition;
 import coffer.node.cluster.status.ConditionKind;
+import coffer.node.cluster.status.HealthCondition;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -45,8 +45,8 @@ public final class Settling {
    * @param progress receives a line whenever the awaited conditions change
    * @return the conditions that keep the cluster from being healthy; empty if they are unknown
    */
-  public static Optional<List<Condition>> await(
-      Supplier<Optional<List<Condition>>> conditions,
+  public static Optional<List<HealthCondition>> await(
+      Supplier<Optional<List<HealthCondition>>> conditions,
       Consumer<Duration> sleep,
       Consumer<String> progress) {
     List<String> shown = List.of();
@@ -56,7 +56,7 @@ public final class Settling {
       var awaited =
           faults.orElse(List.of()).stream()
               .filter(fault -> OF_A_START.contains(ConditionKind.valueOf(fault.name())))
-              .map(Condition::summary)
+              .map(HealthCondition::summary)
               .toList();
       unchanged = awaited.equals(shown) ? unchanged.plus(PAUSE) : Duration.ZERO;
       if (awaited.isEmpty()
@@ -72,7 +72,7 @@ public final class Settling {
     }
   }
 
-  private static List<Condition> faults(List<Condition> all) {
-    return all.stream().filter(one -> one.severity() != Condition.Severity.INFO).toList();
+  private static List<HealthCondition> faults(List<HealthCondition> all) {
+    return all.stream().filter(one -> one.severity() != HealthCondition.Severity.INFO).toList();
   }
 }

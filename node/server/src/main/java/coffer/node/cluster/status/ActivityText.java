@@ -1,5 +1,6 @@
 package coffer.node.cluster.status;
 
+import coffer.node.cluster.report.Activity;
 import coffer.node.runtime.Count;
 import coffer.node.runtime.clock.DurationText;
 import java.util.Locale;

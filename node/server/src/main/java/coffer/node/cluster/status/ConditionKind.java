@@ -1,6 +1,8 @@
 package coffer.node.cluster.status;
 
-import coffer.node.cluster.status.Condition.Severity;
+import coffer.node.cluster.status.HealthCondition.Severity;
+import coffer.node.peer.Member;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** The conditions, in the order in which they are shown. docs/reference/health.md lists them. */
@@ -263,9 +265,23 @@ public enum ConditionKind {
   }
 
   /** The condition, unless the count is 0. */
-  Stream<Condition> of(long count, String summary) {
+  Stream<HealthCondition> of(long count, String summary) {
     return count == 0
         ? Stream.empty()
-        : Stream.of(new Condition(name(), severity, count, summary, next));
+        : Stream.of(new HealthCondition(name(), severity, count, summary, next));
+  }
+
+  /**
+   * The condition, unless there are no names.
+   *
+   * @param summary with {@code %s} for the first few of them
+   */
+  Stream<HealthCondition> naming(List<String> names, String summary) {
+    return of(names.size(), summary.replace("%s", FirstFew.of(names)));
+  }
+
+  /** As {@link #naming}, for nodes. */
+  Stream<HealthCondition> about(List<Member> nodes, String summary) {
+    return naming(nodes.stream().map(Member::label).toList(), summary);
   }
 }

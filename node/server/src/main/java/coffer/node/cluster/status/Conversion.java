@@ -1,6 +1,8 @@
 package coffer.node.cluster.status;
 
-import coffer.node.cluster.status.Activity.Kind;
+import coffer.node.cluster.report.Activity;
+import coffer.node.cluster.report.Activity.Kind;
+import coffer.node.cluster.report.LevelStatus;
 import coffer.node.peer.level.FeatureLevel;
 import java.util.List;
 import java.util.Set;

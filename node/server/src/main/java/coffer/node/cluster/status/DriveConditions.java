@@ -1,5 +1,8 @@
 package coffer.node.cluster.status;
 
+import coffer.node.cluster.report.DriveReport;
+import coffer.node.cluster.report.NodeFindings;
+import coffer.node.cluster.report.Reports;
 import coffer.node.peer.Member;
 import coffer.node.storage.drive.DriveStatus;
 import coffer.node.storage.drive.DriveStatus.State;
@@ -9,7 +12,6 @@ import java.util.stream.Stream;
 
 /** The conditions of the drives of those nodes that answer. Pure. */
 final class DriveConditions {
-  private static final int NAMES_MAX = 5;
 
   private DriveConditions() {}
 
@@ -28,10 +30,10 @@ final class DriveConditions {
     }
   }
 
-  static Stream<Condition> of(Reports reports) {
+  static Stream<HealthCondition> of(Reports reports) {
     var all = reports.members().stream().flatMap(node -> drives(node, reports)).toList();
     // DISK_FULL says it all about a node with one drive.
-    var refusing = reports.finding(Findings::diskFull);
+    var refusing = reports.finding(NodeFindings::diskFull);
     var full =
         all.stream()
             .filter(
@@ -41,25 +43,25 @@ final class DriveConditions {
                         || reports.drives(one.node().nodeId()).size() > 1)
             .toList();
     return Stream.of(
-            about(
-                ConditionKind.DRIVES_OUT_OF_SERVICE,
-                which(all, DriveReport::outOfService).map(Placed::withState),
+            ConditionKind.DRIVES_OUT_OF_SERVICE.naming(
+                which(all, DriveReport::outOfService).map(Placed::withState).toList(),
                 "Out of service: %s."),
-            about(
-                ConditionKind.DRAIN_STUCK,
-                which(all, DriveReport::stuck).map(Placed::name),
+            ConditionKind.DRAIN_STUCK.naming(
+                which(all, DriveReport::stuck).map(Placed::name).toList(),
                 "The rest of the data cannot be moved off %s."),
-            about(
-                ConditionKind.DRIVES_FULL,
-                which(full, drive -> drive.is(State.FULL)).map(Placed::withLack),
+            ConditionKind.DRIVES_FULL.naming(
+                which(full, drive -> drive.is(State.FULL)).map(Placed::withLack).toList(),
                 "No new data fits on %s."),
-            about(
-                ConditionKind.DRIVES_SHARE_FILE_SYSTEM,
-                all.stream().filter(one -> sharesFileSystem(one, reports)).map(Placed::name),
+            ConditionKind.DRIVES_SHARE_FILE_SYSTEM.naming(
+                all.stream()
+                    .filter(one -> sharesFileSystem(one, reports))
+                    .map(Placed::name)
+                    .toList(),
                 "Drives on one file system fill up and fail together: %s."),
-            about(
-                ConditionKind.DRIVES_DRAINING,
-                which(all, drive -> drive.is(State.DRAINING) && !drive.stuck()).map(Placed::name),
+            ConditionKind.DRIVES_DRAINING.naming(
+                which(all, drive -> drive.is(State.DRAINING) && !drive.stuck())
+                    .map(Placed::name)
+                    .toList(),
                 "Data is being moved off %s."))
         .flatMap(part -> part);
   }
@@ -85,16 +87,5 @@ final class DriveConditions {
 
   private static Stream<Placed> which(List<Placed> drives, Predicate<DriveReport> matches) {
     return drives.stream().filter(one -> matches.test(one.drive()));
-  }
-
-  private static Stream<Condition> about(
-      ConditionKind kind, Stream<String> drives, String summary) {
-    var names = drives.toList();
-    int more = names.size() - NAMES_MAX;
-    var shown =
-        more > 0
-            ? String.join(", ", names.subList(0, NAMES_MAX)) + " and " + more + " more"
-            : String.join(", ", names);
-    return kind.of(names.size(), summary.replace("%s", shown));
   }
 }

@@ -1,11 +1,10 @@
 package coffer.node.cluster.status;
 
-import coffer.node.cluster.status.NodeStatus.Group;
-import coffer.node.peer.Member;
+import coffer.node.cluster.report.NodeReport.Group;
+import coffer.node.cluster.report.Reports;
 import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.Scope;
 import java.util.List;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -13,7 +12,7 @@ import java.util.stream.Stream;
 final class GroupConditions {
   private GroupConditions() {}
 
-  static Stream<Condition> of(Reports reports) {
+  static Stream<HealthCondition> of(Reports reports) {
     var groups = reports.groups();
     var leaderless =
         groups.stream()
@@ -32,17 +31,14 @@ final class GroupConditions {
                     .formatted(list(electing.stream().map(Group::name)))),
             indexNodesUnavailable(reports, lost),
             zonesDown(reports),
-            NodeConditions.about(
-                ConditionKind.INDEX_DIVERGED,
-                named(reports, Group::diverged),
+            ConditionKind.INDEX_DIVERGED.about(
+                reports.namedIn(Group::diverged),
                 "The index on %s has other writes than the rest: acknowledged writes may be"
                     + " missing."),
-            NodeConditions.about(
-                ConditionKind.REPLICAS_ROLLED_BACK,
-                named(reports, Group::rolledBack),
+            ConditionKind.REPLICAS_ROLLED_BACK.about(
+                reports.namedIn(Group::rolledBack),
                 "The index went back in time on %s, and does not count for a quorum."),
-            NodeConditions.about(
-                ConditionKind.REPLICAS_BEHIND,
+            ConditionKind.REPLICAS_BEHIND.about(
                 reports.whose(
                     status ->
                         !status.findings().progress().groupsBehind().isEmpty()
@@ -61,7 +57,7 @@ final class GroupConditions {
   }
 
   /** Unlike the region's, this group may have no replica on any node that answers. */
-  private static Stream<Condition> indexNodesUnavailable(Reports reports, List<Group> lost) {
+  private static Stream<HealthCondition> indexNodesUnavailable(Reports reports, List<Group> lost) {
     return reports.directory().find(GroupDirectory.OBJECTS).stream()
         .filter(
             listed ->
@@ -73,18 +69,8 @@ final class GroupConditions {
                     1, "Too few index nodes answer: their buckets cannot be used."));
   }
 
-  /** The members that any replica names. */
-  static List<Member> named(Reports reports, Function<Group, List<String>> field) {
-    var ids =
-        reports.byNode().values().stream()
-            .flatMap(status -> status.groups().stream())
-            .flatMap(group -> field.apply(group).stream())
-            .collect(Collectors.toSet());
-    return reports.members().stream().filter(member -> ids.contains(member.nodeId())).toList();
-  }
-
   /** Only a warning if they were last seen without buckets, though they may have one by now. */
-  private static Stream<Condition> zonesDown(Reports reports) {
+  private static Stream<HealthCondition> zonesDown(Reports reports) {
     var down =
         reports.members().stream()
             .map(member -> new Scope.Zone(member.zone()))
@@ -104,8 +90,12 @@ final class GroupConditions {
         .map(
             one ->
                 unused
-                    ? new Condition(
-                        one.name(), Condition.Severity.WARNING, one.count(), summary, one.next())
+                    ? new HealthCondition(
+                        one.name(),
+                        HealthCondition.Severity.WARNING,
+                        one.count(),
+                        summary,
+                        one.next())
                     : one);
   }
 

@@ -175,7 +175,7 @@ public record IndexNodes(
   }
 
   /** The conditions for the status. */
-  static Stream<Condition> conditions(ChosenGroups row) {
+  static Stream<HealthCondition> conditions(ChosenGroups row) {
     return row.find(GroupDirectory.OBJECTS).stream()
         .flatMap(
             group -> {

@@ -1,5 +1,7 @@
 package coffer.node.cluster.status;
 
+import coffer.node.peer.Member;
+import coffer.node.peer.placement.ClusterMap;
 import coffer.node.runtime.Count;
 import java.time.Instant;
 import java.util.List;
@@ -50,6 +52,10 @@ public record LayoutStatus(
    */
   public record Maintenance(@Nullable String node, long until) {}
 
+  /** That of a store without layouts. */
+  public static final LayoutStatus NONE =
+      new LayoutStatus(null, List.of(), List.of(), List.of(), List.of());
+
   public LayoutStatus {
     scopes = List.copyOf(scopes);
     absent = List.copyOf(absent);
@@ -68,10 +74,8 @@ public record LayoutStatus(
         .anyMatch(scope -> among.test(scope.scope()) && scope.nodes().contains(nodeId));
   }
 
-  /**
-   * @param name gives the name of a node for its id
-   */
-  Stream<Condition> conditions(UnaryOperator<String> name) {
+  Stream<HealthCondition> conditions(ClusterMap map) {
+    UnaryOperator<String> name = id -> map.member(id).map(Member::label).orElse(id);
     var out = absent.stream().filter(Absent::out).map(node -> name.apply(node.node())).toList();
     var kept =
         absent.stream()
@@ -87,21 +91,14 @@ public record LayoutStatus(
                         + Instant.ofEpochMilli(one.until()))
             .toList();
     return Stream.of(
-            about(
-                ConditionKind.LAYOUT_BEHIND,
+            ConditionKind.LAYOUT_BEHIND.naming(
                 behind.stream().map(name).toList(),
                 "The layout does not reflect yet that these nodes have joined or gone: %s."),
-            about(ConditionKind.NODES_OUT, out, "The data of %s is rebuilt on the other nodes."),
-            about(
-                ConditionKind.REBUILD_HELD_BACK,
-                kept,
-                "The data of %s is not rebuilt on the other nodes."),
-            about(ConditionKind.NODES_IN_MAINTENANCE, maintained, "Maintenance is on for %s."))
+            ConditionKind.NODES_OUT.naming(out, "The data of %s is rebuilt on the other nodes."),
+            ConditionKind.REBUILD_HELD_BACK.naming(
+                kept, "The data of %s is not rebuilt on the other nodes."),
+            ConditionKind.NODES_IN_MAINTENANCE.naming(maintained, "Maintenance is on for %s."))
         .flatMap(part -> part);
-  }
-
-  private static Stream<Condition> about(ConditionKind kind, List<String> names, String summary) {
-    return kind.of(names.size(), summary.replace("%s", Reports.few(names)));
   }
 
   /** Lines for the status in a terminal; zones that are like the region have none. */

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 final class MirrorConditions {
   private MirrorConditions() {}
 
-  static Stream<Condition> of(MirrorStatus mirrors) {
+  static Stream<HealthCondition> of(MirrorStatus mirrors) {
     if (mirrors.diverged()) {
       return ConditionKind.HISTORIES_DIVERGED.of(
           1, "A drive has writes that the running node lacks. Nothing is written or deleted.");

@@ -20,7 +20,7 @@ public record SecretsStanding(List<String> onDrive, List<String> exposed, boolea
     this(onDrive, exposed, false);
   }
 
-  public Stream<Condition> conditions() {
+  public Stream<HealthCondition> conditions() {
     return Stream.concat(
         ConditionKind.KEY_SHARES_MISSING.of(
             sharesMissing ? 1 : 0,
@@ -28,7 +28,7 @@ public record SecretsStanding(List<String> onDrive, List<String> exposed, boolea
         ofExposure());
   }
 
-  private Stream<Condition> ofExposure() {
+  private Stream<HealthCondition> ofExposure() {
     return Stream.concat(
         ConditionKind.SECRETS_ON_DRIVE.of(
             onDrive.size(),

@@ -1,10 +1,16 @@
 package coffer.node.cluster.status;
 
+import coffer.node.cluster.report.DriveReport;
+import coffer.node.cluster.report.LevelStatus;
+import coffer.node.cluster.report.OverloadReport;
+import coffer.node.cluster.tolerance.CanFail;
+import coffer.node.index.erasure.Erasures;
 import coffer.node.peer.Member;
 import coffer.node.runtime.Count;
 import coffer.node.runtime.clock.DurationText;
 import coffer.node.storage.drive.DriveStatus.State;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -26,7 +32,7 @@ final class StatusText {
       text.append(blobs(node));
       text.append(scrub(node)).append(clock(node)).append(seal(node)).append('\n');
       if (node.overload() != null) {
-        text.append("    overloaded: ").append(node.overload().text()).append('\n');
+        text.append("    overloaded: ").append(overload(node.overload())).append('\n');
       }
       if (node.drives().size() > 1) {
         node.drives().forEach(drive -> text.append(drive(drive)));
@@ -47,11 +53,9 @@ final class StatusText {
               .collect(Collectors.joining(" ")));
       text.append(", ").append(Count.of(group.listeners().size(), "listener")).append('\n');
     }
-    if (status.layout() != null) {
-      text.append(status.layout().text());
-    }
+    text.append(status.layout().text());
     if (status.erasure() != null) {
-      text.append(ErasureReport.text(status.erasure()));
+      text.append(erasure(status.erasure()));
     }
     status.backlogs().forEach(backlog -> text.append(backlog.text()));
     text.append(level(status.featureLevel(), places)).append(totals(status));
@@ -59,13 +63,36 @@ final class StatusText {
       var began = Instant.ofEpochSecond(status.lastBackup().millis() / 1000);
       text.append("  last complete backup: ").append(began).append('\n');
     }
-    text.append(status.canFail().text());
+    text.append(tolerance(status.canFail()));
     for (var condition : status.conditions()) {
       text.append("%-7s %s: ".formatted(condition.severity(), condition.name()));
       text.append(condition.summary()).append('\n');
       text.append("        ").append(condition.next()).append('\n');
     }
     return text.append(status.healthy() ? "healthy\n" : "NOT HEALTHY\n").toString();
+  }
+
+  private static String overload(OverloadReport load) {
+    return "limited by %s, %d waiting, %d refused"
+        .formatted(load.cause(), load.waiting(), load.refused());
+  }
+
+  private static String erasure(Erasures.Status erasure) {
+    return "  erasure of deleted keys: %s (last requested %s)\n"
+        .formatted(
+            erasure.done() ? "done" : "pending",
+            Instant.ofEpochMilli(erasure.requestedAt()).truncatedTo(ChronoUnit.SECONDS));
+  }
+
+  static String tolerance(CanFail canFail) {
+    var now = canFail.now();
+    var free = canFail.scopes().getFirst().freeBytes();
+    return "  fault tolerance: %s (target: %s)%s\n"
+            .formatted(
+                now == null ? "unknown" : now.text(),
+                canFail.target().text(),
+                canFail.limit() == null ? "" : ", because " + canFail.limit())
+        + (free == null ? "" : "  room for objects: " + ActivityText.size(free) + "\n");
   }
 
   private static String drive(DriveReport drive) {

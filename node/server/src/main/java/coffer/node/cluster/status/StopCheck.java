@@ -1,6 +1,8 @@
 package coffer.node.cluster.status;
 
+import coffer.node.cluster.report.DriveReport;
 import coffer.node.cluster.status.ClusterStatus.Node;
+import coffer.node.cluster.tolerance.CanFail;
 import coffer.node.cluster.topology.VoterPolicy;
 import coffer.node.config.StartException;
 import coffer.node.peer.Member;

@@ -43,6 +43,6 @@ public final class StoreProbes {
 
   private static boolean lacks(ClusterStatus status, ConditionKind... kinds) {
     var names = Stream.of(kinds).map(ConditionKind::name).toList();
-    return status.conditions().stream().map(Condition::name).noneMatch(names::contains);
+    return status.conditions().stream().map(HealthCondition::name).noneMatch(names::contains);
   }
 }

@@ -68,7 +68,7 @@ public record TargetBacklog(
   }
 
   /** A queue that its tenant does not read is no fault of the store. */
-  static Stream<Condition> conditions(List<TargetBacklog> all) {
+  static Stream<HealthCondition> conditions(List<TargetBacklog> all) {
     var queues = all.stream().filter(one -> one.target.equals(QUEUES)).toList();
     var pushed = all.stream().filter(one -> !one.target.equals(QUEUES)).toList();
     return Stream.of(
@@ -99,14 +99,14 @@ public record TargetBacklog(
         .flatMap(part -> part);
   }
 
-  private static Stream<Condition> about(
+  private static Stream<HealthCondition> about(
       ConditionKind kind,
       List<TargetBacklog> targets,
       Predicate<TargetBacklog> applies,
       ToLongFunction<TargetBacklog> count,
       String summary) {
     var found = targets.stream().filter(applies).toList();
-    var names = Reports.few(found.stream().map(TargetBacklog::target).toList());
+    var names = FirstFew.of(found.stream().map(TargetBacklog::target).toList());
     return kind.of(found.stream().mapToLong(count).sum(), summary.replace("%s", names));
   }
 

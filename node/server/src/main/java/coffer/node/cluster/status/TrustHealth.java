@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param refusals by node id, why this node refuses that one's certificate
  */
 public record TrustHealth(AuthorityState authority, Map<String, String> refusals, Instant now) {
-  Stream<Condition> conditions(List<Member> members) {
+  Stream<HealthCondition> conditions(List<Member> members) {
     var signing = authority.signing();
     var validity = "The built-in certificate authority is " + signing.validity();
     var causes =
@@ -32,7 +32,7 @@ public record TrustHealth(AuthorityState authority, Map<String, String> refusals
                 "A rotation of the certificate authority is not finished: the old one is still"
                     + " trusted."),
             ConditionKind.HANDSHAKES_FAILING.of(
-                causes.size(), "The TLS handshake fails with " + Reports.few(causes) + "."))
+                causes.size(), "The TLS handshake fails with " + FirstFew.of(causes) + "."))
         .flatMap(part -> part);
   }
 }

@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.admin.AdminException;
 import coffer.node.admin.storage.DecommissionRoutes.Progress;
+import coffer.node.cluster.report.DiskRoom;
 import coffer.node.cluster.status.BlobCounts;
-import coffer.node.cluster.status.CanFail;
 import coffer.node.cluster.status.ClusterStatus;
-import coffer.node.cluster.status.Condition;
-import coffer.node.cluster.status.DiskRoom;
+import coffer.node.cluster.status.HealthCondition;
 import coffer.node.cluster.status.LayoutStatus;
+import coffer.node.cluster.tolerance.CanFail;
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.Tolerance;
 import java.util.List;
@@ -73,7 +73,7 @@ class DecommissionRoutesTest {
   @Test
   void nodeThatCannotTellWhatItLacksHoldsUpTheRemoval() {
     assertEquals(0, hashed(false, 0, 0, List.of()).left());
-    var unknown = new Condition("BLOBS_UNKNOWN", Condition.Severity.UNKNOWN, 1, "", "");
+    var unknown = new HealthCondition("BLOBS_UNKNOWN", HealthCondition.Severity.UNKNOWN, 1, "", "");
     assertEquals(1, hashed(false, 0, 0, List.of(unknown)).left());
   }
 
@@ -88,7 +88,7 @@ class DecommissionRoutesTest {
   }
 
   private static Remainder hashed(
-      boolean alive, long missing, long lost, List<Condition> conditions) {
+      boolean alive, long missing, long lost, List<HealthCondition> conditions) {
     var nodes = List.of(node("leaving", alive, 0), node("staying", true, missing));
     var blobs = new BlobCounts(0L, 0L, lost, 0L, 0L);
     return Remainder.of(
@@ -101,7 +101,7 @@ class DecommissionRoutesTest {
             conditions,
             blobs,
             null,
-            null,
+            LayoutStatus.NONE,
             List.of(),
             new CanFail(null, Tolerance.NONE, null, List.of()),
             null,

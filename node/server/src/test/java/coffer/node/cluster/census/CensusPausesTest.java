@@ -15,18 +15,18 @@ final class CensusPausesTest {
 
   private final CensusPauses pauses = new CensusPauses(Duration.ofHours(1));
 
-  private static Optional<Census> degraded(long blobs) {
+  private static Optional<BlobCensus> degraded(long blobs) {
     return degraded(blobs, 1_000_000);
   }
 
-  private static Optional<Census> degraded(long blobs, long all) {
-    var basis = new Census.Basis("", List.of(), List.of(), Map.of());
+  private static Optional<BlobCensus> degraded(long blobs, long all) {
+    var basis = new BlobCensus.Basis("", List.of(), List.of(), Map.of());
     return Optional.of(
-        new Census(
+        new BlobCensus(
             "region", basis, all, Map.of(Holding.State.DEGRADED, blobs), Map.of(), false, null, 0));
   }
 
-  private long secondsAfter(Duration took, Optional<Census> result) {
+  private long secondsAfter(Duration took, Optional<BlobCensus> result) {
     return pauses.after(took, result).toSeconds();
   }
 

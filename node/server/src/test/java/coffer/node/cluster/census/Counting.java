@@ -60,7 +60,7 @@ public final class Counting implements AutoCloseable {
   /** The blobs that the last count has asked for. */
   final Set<String> asked = new HashSet<>();
 
-  final List<Census> estimates = new ArrayList<>();
+  final List<BlobCensus> estimates = new ArrayList<>();
 
   /** Number of the blobs that the last count has looked at, of those that cannot be read. */
   int unreadable;
@@ -76,7 +76,7 @@ public final class Counting implements AutoCloseable {
   private final Map<Node, ClusterCopies> copies = new HashMap<>();
 
   /** Records and delays the questions of the first node. */
-  private final class Questions implements NodeCopies, Count.Listener {
+  private final class Questions implements NodeCopies, CensusRun.Listener {
     private final ClusterCopies real = Objects.requireNonNull(copies.get(cluster.node(0)));
 
     @Override
@@ -114,7 +114,7 @@ public final class Counting implements AutoCloseable {
     }
 
     @Override
-    public void estimated(Census census) {
+    public void estimated(BlobCensus census) {
       estimates.add(census);
     }
   }
@@ -224,7 +224,7 @@ public final class Counting implements AutoCloseable {
   private CensusTaker.Duty duty() {
     var map = cluster.map();
     var basis =
-        Census.Basis.of(
+        BlobCensus.Basis.of(
             map, REGION, id -> !cluster.node(id).silent, id -> cluster.node(id).disk.drivesAbsent);
     return new CensusTaker.Duty(map, basis);
   }
@@ -238,7 +238,7 @@ public final class Counting implements AutoCloseable {
     return taker;
   }
 
-  public Census count() throws InterruptedException {
+  public BlobCensus count() throws InterruptedException {
     var duty = duty();
     var silent =
         cluster.nodes.stream()
@@ -246,14 +246,16 @@ public final class Counting implements AutoCloseable {
             .map(Node::id)
             .collect(Collectors.toSet());
     var questions = new Questions();
-    var expected = new Tally();
+    var expected = new CensusTally();
     new Holdings(questions, REGION, duty.map(), silent)
         .of(blobs)
-        .forEach(one -> expected.add(one, 1, new Verdict(duty.map(), REGION)));
+        .forEach(one -> expected.add(one, 1, new BlobVerdict(duty.map(), REGION)));
     asked.clear();
     unreadable = 0;
     var census =
-        new Count(group(cluster.node(0)), questions, duty, known, questions).take().orElseThrow();
+        new CensusRun(group(cluster.node(0)), questions, duty, known, questions)
+            .take()
+            .orElseThrow();
     assertEquals(expected.census(REGION.id(), duty.basis(), census.blobs(), false), census);
     return census;
   }

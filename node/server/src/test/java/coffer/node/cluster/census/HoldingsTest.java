@@ -129,13 +129,13 @@ final class HoldingsTest {
     withReadOnlyDrive.replaceAll((_, _) -> new Held(List.of(BLOB), Set.of(), true));
     assertEquals(Set.copyOf(holding().lacking()), Set.copyOf(holding().readable()));
     var map = ClusterMap.hashed(members);
-    var tally = new Tally();
-    tally.add(holding(), 1, new Verdict(map, REGION));
+    var tally = new CensusTally();
+    tally.add(holding(), 1, new BlobVerdict(map, REGION));
     var census =
-        tally.census(REGION.id(), Census.Basis.of(map, REGION, _ -> true, _ -> 1), 1, false);
+        tally.census(REGION.id(), BlobCensus.Basis.of(map, REGION, _ -> true, _ -> 1), 1, false);
     assertEquals(Map.of(State.AT_RISK, 1L), census.states());
     assertEquals(1, census.onReadOnlyDrives());
-    assertEquals(0, new Verdict(map, REGION).margin(holding()).nodes());
+    assertEquals(0, new BlobVerdict(map, REGION).margin(holding()).nodes());
 
     copies.put(targets.getFirst(), true);
     assertEquals(List.of(), holding().readOnly());

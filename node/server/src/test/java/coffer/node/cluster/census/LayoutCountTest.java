@@ -152,7 +152,7 @@ final class LayoutCountTest {
 
   @Test
   void aLongCountGivesEstimatesThatInventNoLoss() throws InterruptedException {
-    write(Count.SAMPLE_BLOBS + 2000, Partitions.COUNT / 16);
+    write(CensusRun.SAMPLE_BLOBS + 2000, Partitions.COUNT / 16);
     var node = cluster.nodes.get(1);
     node.disk.drivesAbsent = 1;
     node.disk.blobs.keySet().removeIf(piece -> counting.random.nextBoolean());

@@ -3,7 +3,7 @@ package coffer.node.cluster.health;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.cluster.status.DriveReport;
+import coffer.node.cluster.report.DriveReport;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -4,9 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import coffer.node.cluster.status.BlobCounts;
-import coffer.node.cluster.status.CanFail;
 import coffer.node.cluster.status.ClusterStatus;
-import coffer.node.cluster.status.Condition;
+import coffer.node.cluster.status.HealthCondition;
+import coffer.node.cluster.status.LayoutStatus;
+import coffer.node.cluster.tolerance.CanFail;
 import coffer.node.peer.placement.Tolerance;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 final class HealthMetricsTest {
   private static final List<String> LOST = List.of("BLOBS_LOST", "error");
 
-  private static ClusterStatus status(BlobCounts blobs, Condition... conditions) {
+  private static ClusterStatus status(BlobCounts blobs, HealthCondition... conditions) {
     return new ClusterStatus(
         "c1",
         false,
@@ -25,7 +26,7 @@ final class HealthMetricsTest {
         List.of(conditions),
         blobs,
         null,
-        null,
+        LayoutStatus.NONE,
         List.of(),
         new CanFail(null, Tolerance.NONE, null, List.of()),
         null,
@@ -43,7 +44,7 @@ final class HealthMetricsTest {
 
   @Test
   void lossesOfOneGroupShowWhileAnotherIsUnknown() {
-    var lost = new Condition("BLOBS_LOST", Condition.Severity.ERROR, 5, "", "");
+    var lost = new HealthCondition("BLOBS_LOST", HealthCondition.Severity.ERROR, 5, "", "");
     var series =
         HealthMetrics.conditions(status(new BlobCounts(null, null, null, null, null), lost));
     assertEquals(5L, series.get(LOST));

@@ -3,7 +3,7 @@ package coffer.node.cluster.health;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.cluster.status.KeyChange;
+import coffer.node.cluster.report.LatestKeyChange;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,7 @@ final class KeyFreshnessTest {
   }
 
   private void hear(long index) {
-    keys.learn(new KeyChange(index, 0), now);
+    keys.learn(new LatestKeyChange(index, 0), now);
   }
 
   private CompletableFuture<Boolean> request() {
@@ -79,7 +79,7 @@ final class KeyFreshnessTest {
   @Test
   void changeTravelsThroughANodeThatLacksItAndDiesOutInACutOffZone() {
     var neighbour = new KeyFreshness(() -> 10, () -> now, polls::add);
-    neighbour.learn(new KeyChange(11, 0));
+    neighbour.learn(new LatestKeyChange(11, 0));
     Runnable exchange =
         () -> {
           neighbour.latest().ifPresent(keys::learn);
@@ -98,7 +98,7 @@ final class KeyFreshnessTest {
     now += Duration.ofMinutes(1).toNanos();
     assertFalse(keys.isFresh());
     var waiting = request();
-    pass(1, () -> keys.learn(new KeyChange(10, 0), askedBefore));
+    pass(1, () -> keys.learn(new LatestKeyChange(10, 0), askedBefore));
     pass(1, () -> hear(11));
     assertFalse(waiting.isDone());
     pass(1, () -> applied = 11);
@@ -143,7 +143,7 @@ final class KeyFreshnessTest {
   @Test
   void nodesOfACutOffZoneDoNotConfirmEachOther() {
     var neighbour = new KeyFreshness(() -> 10, () -> now, polls::add);
-    neighbour.learn(new KeyChange(10, 0));
+    neighbour.learn(new LatestKeyChange(10, 0));
     Runnable exchange =
         () -> {
           neighbour.latest().ifPresent(keys::learn);

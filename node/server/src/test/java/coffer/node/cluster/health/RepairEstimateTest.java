@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import coffer.node.cluster.health.RepairEstimate.Blobs;
-import coffer.node.cluster.status.Activity;
+import coffer.node.cluster.report.Activity;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

@@ -3,7 +3,7 @@ package coffer.node.cluster.health;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import coffer.node.cluster.health.Successors.Voter;
-import coffer.node.cluster.status.Progress;
+import coffer.node.cluster.report.NodeProgress;
 import coffer.node.cluster.status.ReportingNodes;
 import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.Scope;
@@ -28,7 +28,7 @@ final class SuccessorsTest {
   }
 
   private void report(String id, List<String> groupsBehind, List<String> unlinked) {
-    cluster.node(id).progress = new Progress(false, false, false, groupsBehind, unlinked, null);
+    cluster.node(id).progress = new NodeProgress(false, false, false, groupsBehind, unlinked, null);
   }
 
   private String better(List<String> unlinked, boolean lacksKeys) {

@@ -137,7 +137,7 @@ final class FakeRegion implements Region {
   }
 
   @Override
-  public Set<String> unreachable() {
+  public Set<String> away() {
     return Set.copyOf(silent);
   }
 

@@ -2,8 +2,8 @@ package coffer.node.cluster.local;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import coffer.node.cluster.status.Condition;
-import coffer.node.cluster.status.Condition.Severity;
+import coffer.node.cluster.status.HealthCondition;
+import coffer.node.cluster.status.HealthCondition.Severity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,13 +15,13 @@ final class SettlingTest {
   private final List<String> lines = new ArrayList<>();
   private Duration waited = Duration.ZERO;
 
-  private static List<Condition> one(String name, Severity severity, long count) {
+  private static List<HealthCondition> one(String name, Severity severity, long count) {
     return count == 0
         ? List.of()
-        : List.of(new Condition(name, severity, count, count + " left.", ""));
+        : List.of(new HealthCondition(name, severity, count, count + " left.", ""));
   }
 
-  private List<Condition> await(LongFunction<List<Condition>> bySecond) {
+  private List<HealthCondition> await(LongFunction<List<HealthCondition>> bySecond) {
     return Settling.await(
             () -> Optional.of(bySecond.apply(waited.toSeconds())),
             pause -> waited = waited.plus(pause),

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.cluster.census.Holding.State;
+import coffer.node.cluster.report.Recency;
+import coffer.node.cluster.report.RecentReports;
+import coffer.node.cluster.report.ScopeReports;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.placement.ClusterView;
@@ -41,7 +44,7 @@ final class BlobHealthTest {
   }
 
   private boolean isWhole() {
-    return CensusDuties.whole(REGION, cluster.reports());
+    return new ScopeReports(REGION, cluster.reports()).isWhole();
   }
 
   @Test

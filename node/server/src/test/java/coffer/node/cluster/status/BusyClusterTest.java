@@ -6,7 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.cluster.census.Census;
+import coffer.node.cluster.census.BlobCensus;
+import coffer.node.cluster.report.CensusDuties;
+import coffer.node.cluster.report.OverloadReport;
+import coffer.node.cluster.report.OwnReport;
+import coffer.node.cluster.report.Recency;
+import coffer.node.cluster.report.RecentReports;
+import coffer.node.cluster.report.ScopeReports;
 import coffer.node.peer.placement.ClusterView;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.placement.Tolerance;
@@ -85,7 +91,7 @@ final class BusyClusterTest {
   void electionKeepsTheCountUntilTheNextLeaderHasOne() {
     cluster.node("c").missing = 3;
     cluster.counted(3, 0, 0, Map.of("c", 3L));
-    var held = Optional.of(CensusDuties.basis(REGION, cluster.reports()));
+    var held = Optional.of(new ScopeReports(REGION, cluster.reports()).basis());
     cluster.nodes.values().forEach(node -> node.leader = "");
     cluster.node("b").applied++;
     assertTrue(counts("a", held));
@@ -101,7 +107,7 @@ final class BusyClusterTest {
     assertFalse(counts("a", held));
   }
 
-  private boolean counts(String id, Optional<Census.Basis> held) {
+  private boolean counts(String id, Optional<BlobCensus.Basis> held) {
     return CensusDuties.of(id, REGION.id(), cluster.reports(), held).isPresent();
   }
 
@@ -112,7 +118,8 @@ final class BusyClusterTest {
     cluster.node("c").missing = 2;
     var status = status(recent);
     assertEquals(
-        List.of("BLOBS_MISPLACED"), status.conditions().stream().map(Condition::name).toList());
+        List.of("BLOBS_MISPLACED"),
+        status.conditions().stream().map(HealthCondition::name).toList());
     assertEquals(0L, status.blobs().lost());
     assertNull(status.canFail().now());
     nanos += RecentReports.WHOLE_HOLDS.toNanos();
@@ -136,7 +143,7 @@ final class BusyClusterTest {
 
   private ClusterStatus status(RecentReports recent) {
     var reports = recent.of(cluster.reports().byNode(), Recency.NONE);
-    return ClusterStatus.of("c1", reports, cluster.safeguards);
+    return ClusterStatus.of(reports, StoreFacts.of("c1", cluster.safeguards), ServiceFacts.NONE);
   }
 
   @Test
@@ -150,7 +157,7 @@ final class BusyClusterTest {
     cluster.node("a").missing = 1;
     var coming = own.fresh();
     assertSame(coming, own.fresh());
-    nanos += Presence.SLOW_AFTER.toNanos();
+    nanos += Recency.SLOW_AFTER.toNanos();
     assertTrue(own.isStale());
     assertEquals(0, own.last().missingRuns());
     tasks.remove().run();

@@ -6,9 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.node.cluster.status.PeerView.Link;
-import coffer.node.cluster.status.PeerView.LinkFault;
-import coffer.node.cluster.status.PeerView.Port;
+import coffer.node.cluster.report.Activity;
+import coffer.node.cluster.report.Background;
+import coffer.node.cluster.report.DriveReport;
+import coffer.node.cluster.report.NodeProgress;
+import coffer.node.cluster.report.PeerView;
+import coffer.node.cluster.report.PeerView.Link;
+import coffer.node.cluster.report.PeerView.LinkFault;
+import coffer.node.cluster.report.PeerView.Port;
+import coffer.node.cluster.report.Recency;
+import coffer.node.cluster.report.Reports;
+import coffer.node.cluster.tolerance.CanFail;
+import coffer.node.cluster.tolerance.Safeguards;
 import coffer.node.config.StartException;
 import coffer.node.folder.mirror.MirrorStatus;
 import coffer.node.peer.placement.ClusterMap;
@@ -126,7 +135,7 @@ final class CanFailTest {
             five -> five.recency = new Recency(Set.of(), Set.of("e"), Set.of(), Set.of()),
             five ->
                 five.node("e").progress =
-                    new Progress(false, false, false, List.of("region"), null, null));
+                    new NodeProgress(false, false, false, List.of("region"), null, null));
     for (var doubt : doubts) {
       var five = fiveNodes(new Code(3, 2));
       doubt.accept(five);
@@ -167,7 +176,7 @@ final class CanFailTest {
     var region = new CanFail.OfScope("region", true, now, target, "a node is down", null, vital);
     assertEquals(
         "  fault tolerance: none (target: 1 node, or 2 drives), because a node is down\n",
-        CanFail.of(List.of(region)).text());
+        StatusText.tolerance(CanFail.of(List.of(region))));
   }
 
   private static CanFail figureOf(ReportingNodes nodes) {
@@ -367,9 +376,9 @@ final class CanFailTest {
             false, true, 2, Collections.nCopies(mirrors, Path.of("mirror")), byRoster, false);
     var figure =
         ClusterStatus.of(
-                "c1",
                 new Reports(map, cluster.reports().byNode(), cluster.emptyGroups),
-                new Safeguards(0, Optional.of(mirrored), keyOnDrive))
+                StoreFacts.of("c1", new Safeguards(0, Optional.of(mirrored), keyOnDrive)),
+                ServiceFacts.NONE)
             .canFail();
     assertEquals(new Tolerance(0, 0, 2), figure.target());
     return figure.now().drives();

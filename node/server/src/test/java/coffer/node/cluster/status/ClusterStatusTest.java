@@ -2,11 +2,18 @@ package coffer.node.cluster.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import coffer.node.cluster.report.Background;
+import coffer.node.cluster.report.DiskRoom;
+import coffer.node.cluster.report.NodeReport;
+import coffer.node.cluster.report.Reports;
+import coffer.node.cluster.tolerance.Safeguards;
 import coffer.node.peer.Member;
+import coffer.node.peer.placement.ClusterMap;
 import coffer.node.runtime.clock.ClockReading;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -31,12 +38,12 @@ final class ClusterStatusTest {
                         "http://127.0.0.1:" + (9000 + node)))
             .toList();
     var sound = Objects.requireNonNull(new ReportingNodes().reports().byNode().get("a"));
-    var reports = new HashMap<String, NodeStatus>();
+    var reports = new HashMap<String, NodeReport>();
     for (int node = 0; node < up.length; node++) {
       var id = "n" + node;
       reports.put(
           id,
-          new NodeStatus(
+          new NodeReport(
               id,
               0,
               0,
@@ -56,7 +63,10 @@ final class ClusterStatusTest {
               null,
               null));
     }
-    return ClusterStatus.of("c1", members, reports);
+    return ClusterStatus.of(
+        new Reports(ClusterMap.hashed(members), reports, Set.of()),
+        StoreFacts.of("c1", Safeguards.ofCluster(0)),
+        ServiceFacts.NONE);
   }
 
   private static List<String> states(ClusterStatus status) {

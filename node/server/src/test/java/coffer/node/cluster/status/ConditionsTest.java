@@ -4,6 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.cluster.report.Activity;
+import coffer.node.cluster.report.Background;
+import coffer.node.cluster.report.CensusDuties;
+import coffer.node.cluster.report.NodeReport;
+import coffer.node.cluster.tolerance.Safeguards;
+import coffer.node.folder.mirror.MirrorStatus;
 import coffer.node.peer.Member;
 import coffer.node.peer.level.Levels;
 import coffer.node.peer.placement.Scope;
@@ -145,11 +151,13 @@ final class ConditionsTest {
   void blobsOfAZoneThatIsDownAreUnknown() {
     cluster.node("c").down = true;
     cluster.counted(2, 0, 0, Map.of("c", 2L));
-    assertEquals(Condition.Severity.WARNING, cluster.status().conditions().getFirst().severity());
+    assertEquals(
+        HealthCondition.Severity.WARNING, cluster.status().conditions().getFirst().severity());
     assertEquals(
         new BlobCounts(2L, null, null, 0L, 0L), cluster.status().blobs(), "it may have got some");
     cluster.emptyGroups.remove("zone/zc");
-    assertEquals(Condition.Severity.ERROR, cluster.status().conditions().getFirst().severity());
+    assertEquals(
+        HealthCondition.Severity.ERROR, cluster.status().conditions().getFirst().severity());
     assertEquals(
         List.of("ZONE_DOWN 1", "NODES_DOWN 1", "BLOBS_DEGRADED 2", "BLOBS_UNKNOWN 1"),
         cluster.conditions());
@@ -218,7 +226,7 @@ final class ConditionsTest {
     cluster.node("c").down = true;
     cluster.counted(1, 2, 0, Map.of("c", 3L));
     var report = cluster.reports().byNode().get("a");
-    assertEquals(report, again(Objects.requireNonNull(report), NodeStatus.class));
+    assertEquals(report, again(Objects.requireNonNull(report), NodeReport.class));
     assertEquals(cluster.status(), again(cluster.status(), ClusterStatus.class));
   }
 
@@ -251,8 +259,20 @@ final class ConditionsTest {
   void nodeThatOnlyReadsDoesNotAdviseDeletes() {
     cluster.node("a").full = true;
     assertTrue(StatusPage.text(cluster.status()).contains("Delete objects"));
-    var text = StatusPage.text(cluster.status().asReadOnly());
+    cluster.readOnly = true;
+    var text = StatusPage.text(cluster.status());
     assertTrue(text.contains("DISK_FULL") && text.contains("STORE_READ_ONLY"), text);
     assertFalse(text.contains("Delete objects"), text);
+  }
+
+  @Test
+  void twoHistoriesSilenceAllAdviceAboutTheStore() {
+    cluster.node("a").full = true;
+    cluster.services = new ServiceFacts(true, SecretsStanding.SAFE, Optional.empty(), List.of());
+    assertEquals(List.of("DISK_FULL 1", "STORE_PAUSED 1"), cluster.conditions());
+    var diverged = new MirrorStatus(false, true, 1, List.of(), 0, true);
+    cluster.safeguards = new Safeguards(0, Optional.of(diverged), false);
+    assertEquals(List.of("HISTORIES_DIVERGED 1"), cluster.conditions());
+    assertFalse(cluster.status().healthy());
   }
 }

@@ -3,6 +3,9 @@ package coffer.node.cluster.status;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.cluster.report.Activity;
+import coffer.node.cluster.report.Background;
+import coffer.node.cluster.report.DriveReport;
 import coffer.node.peer.level.Levels;
 import coffer.node.peer.route.WireJson;
 import java.nio.charset.StandardCharsets;

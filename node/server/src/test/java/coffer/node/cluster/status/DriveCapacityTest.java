@@ -2,6 +2,7 @@ package coffer.node.cluster.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import coffer.node.cluster.report.DriveCapacity;
 import coffer.node.index.record.NodeCapacity;
 import coffer.node.storage.drive.DriveStatus;
 import coffer.node.storage.drive.DriveStatus.State;

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.cluster.report.NodeReport;
+import coffer.node.cluster.report.Readiness;
 import coffer.node.peer.placement.ChosenGroup;
 import coffer.node.peer.placement.ChosenGroup.Phase;
 import coffer.node.peer.placement.ChosenGroup.State;
@@ -38,7 +40,7 @@ final class IndexNodesTest {
   }
 
   private void ledBy(String leader) {
-    var replica = new NodeStatus.Group("objects", leader, 9, HOLDERS, List.of());
+    var replica = new NodeReport.Group("objects", leader, 9, HOLDERS, List.of());
     HOLDERS.forEach(id -> cluster.node(id).moreReplicas = List.of(replica));
   }
 
@@ -51,7 +53,8 @@ final class IndexNodesTest {
   }
 
   private List<String> conditions() {
-    return cluster.status().with(row()).conditions().stream().map(Condition::name).toList();
+    cluster.indexNodes = row();
+    return cluster.status().conditions().stream().map(HealthCondition::name).toList();
   }
 
   private void assertShows(String part) {

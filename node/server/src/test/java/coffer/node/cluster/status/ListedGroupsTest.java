@@ -2,8 +2,11 @@ package coffer.node.cluster.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import coffer.node.cluster.census.Census;
+import coffer.node.cluster.census.BlobCensus;
 import coffer.node.cluster.census.Holding;
+import coffer.node.cluster.report.CensusDuties;
+import coffer.node.cluster.report.NodeReport;
+import coffer.node.cluster.report.ScopeReports;
 import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.Margin;
 import coffer.node.peer.placement.Scope;
@@ -41,7 +44,7 @@ final class ListedGroupsTest {
   private void addObjects() {
     cluster.moreGroups.add(
         new GroupDirectory.Group("objects", new Scope.Region(), Set.of("b", "c")));
-    var replica = new NodeStatus.Group("objects", "c", 9, List.of("b", "c"), List.of());
+    var replica = new NodeReport.Group("objects", "c", 9, List.of("b", "c"), List.of());
     cluster.node("b").moreReplicas = List.of(replica);
     cluster.node("c").moreReplicas = List.of(replica);
     cluster.node("a").missing = 1;
@@ -72,10 +75,10 @@ final class ListedGroupsTest {
     assertEquals(BlobCounts.UNKNOWN, cluster.status().blobs());
     assertEquals(Optional.empty(), new BlobHealth(cluster.reports()).margin(new Scope.Region()));
 
-    var basis = CensusDuties.basis(new Scope.Region(), cluster.reports());
+    var basis = new ScopeReports(new Scope.Region(), cluster.reports()).basis();
     var states = Map.of(Holding.State.DEGRADED, 3L, Holding.State.LOST, 1L);
     cluster.node("c").censuses =
-        List.of(new Census("objects", basis, 9, states, Map.of(), false, Margin.atMost(0), 0));
+        List.of(new BlobCensus("objects", basis, 9, states, Map.of(), false, Margin.atMost(0), 0));
     var health = new BlobHealth(cluster.reports());
     assertEquals(new BlobCounts(5L, 0L, 1L, 0L, 0L), health.counts());
     assertEquals(1, health.unreadable(new Scope.Region()));

@@ -1,12 +1,26 @@
 package coffer.node.cluster.status;
 
-import coffer.node.cluster.census.Census;
+import coffer.node.cluster.census.BlobCensus;
 import coffer.node.cluster.census.Holding.State;
-import coffer.node.cluster.status.NodeStatus.Group;
+import coffer.node.cluster.report.Background;
+import coffer.node.cluster.report.DiskRoom;
+import coffer.node.cluster.report.DriveReport;
+import coffer.node.cluster.report.LevelStatus;
+import coffer.node.cluster.report.NodeFindings;
+import coffer.node.cluster.report.NodeProgress;
+import coffer.node.cluster.report.NodeReport;
+import coffer.node.cluster.report.NodeReport.Group;
+import coffer.node.cluster.report.OverloadReport;
+import coffer.node.cluster.report.PeerView;
+import coffer.node.cluster.report.Recency;
+import coffer.node.cluster.report.Reports;
+import coffer.node.cluster.report.ScopeReports;
+import coffer.node.cluster.tolerance.Safeguards;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.level.ClusterLevel;
 import coffer.node.peer.level.Levels;
+import coffer.node.peer.placement.ChosenGroups;
 import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.Layout;
@@ -16,6 +30,7 @@ import coffer.node.peer.tls.CertificateState;
 import coffer.node.runtime.clock.ClockReading;
 import coffer.node.storage.drive.DriveStatus;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -48,54 +63,57 @@ public final class ReportingNodes {
           1,
           null);
 
-  static final List<String> IDS = List.of("a", "b", "c");
+  public static final List<String> IDS = List.of("a", "b", "c");
 
-  final Map<String, Node> nodes = new TreeMap<>();
-  final Set<String> emptyGroups = new HashSet<>();
-  final Set<String> out = new HashSet<>();
-  final Map<Scope, Layout> layouts = new HashMap<>();
+  public final Map<String, Node> nodes = new TreeMap<>();
+  public final Set<String> emptyGroups = new HashSet<>();
+  public final Set<String> out = new HashSet<>();
+  public final Map<Scope, Layout> layouts = new HashMap<>();
   public final List<GroupDirectory.Group> moreGroups = new ArrayList<>();
-  Recency recency = Recency.NONE;
-  List<String> voters;
-  Margin margin = Margin.UNLIMITED;
-  Safeguards safeguards = Safeguards.ofCluster(0);
+  public Recency recency = Recency.NONE;
+  public List<String> voters;
+  public Margin margin = Margin.UNLIMITED;
+  public Safeguards safeguards = Safeguards.ofCluster(0);
+  public ChosenGroups indexNodes = ChosenGroups.NONE;
+  boolean readOnly;
+  ServiceFacts services = ServiceFacts.NONE;
   Levels levels = new Levels(6, Map.of("a", 6, "b", 6, "c", 6));
 
   /** What a node reports. */
   public static final class Node {
-    Member.State state = Member.State.ACTIVE;
-    boolean down;
+    public Member.State state = Member.State.ACTIVE;
+    public boolean down;
 
-    boolean compared = true;
+    public boolean compared = true;
     public boolean full;
-    boolean indexDamaged;
-    boolean indexRepairing;
-    public Progress progress = Progress.ofDisk(false, false);
-    boolean sweepPaused;
-    boolean strict;
-    CertificateState certificate = CertificateState.SOUND;
-    Background background = Background.NONE;
-    List<DriveReport> drives = List.of(DATA_FOLDER);
-    long missing;
-    long damaged;
-    long quarantined;
-    long applied = 5000;
-    Duration day = Duration.ofDays(1);
-    String leader = "a";
-    List<String> rolledBack = List.of();
-    List<Group> moreReplicas = List.of();
-    List<Census> censuses = List.of();
-    List<String> shortScopes = List.of();
-    int drivesAbsent;
-    Optional<PeerView> peerView = Optional.empty();
-    List<String> unheard = List.of();
-    Optional<OverloadReport> overload = Optional.empty();
+    public boolean indexDamaged;
+    public boolean indexRepairing;
+    public NodeProgress progress = NodeProgress.ofDisk(false, false);
+    public boolean sweepPaused;
+    public boolean strict;
+    public CertificateState certificate = CertificateState.SOUND;
+    public Background background = Background.NONE;
+    public List<DriveReport> drives = List.of(DATA_FOLDER);
+    public long missing;
+    public long damaged;
+    public long quarantined;
+    public long applied = 5000;
+    public Duration day = Duration.ofDays(1);
+    public String leader = "a";
+    public List<String> rolledBack = List.of();
+    public List<Group> moreReplicas = List.of();
+    public List<BlobCensus> censuses = List.of();
+    public List<String> shortScopes = List.of();
+    public int drivesAbsent;
+    public Optional<PeerView> peerView = Optional.empty();
+    public List<String> unheard = List.of();
+    public Optional<OverloadReport> overload = Optional.empty();
 
     /** Empty for that of the cluster. */
-    Optional<ClusterMap> map = Optional.empty();
+    public Optional<ClusterMap> map = Optional.empty();
   }
 
-  ReportingNodes() {
+  public ReportingNodes() {
     this(IDS);
   }
 
@@ -109,7 +127,7 @@ public final class ReportingNodes {
     return Objects.requireNonNull(nodes.get(id));
   }
 
-  ClusterMap map() {
+  public ClusterMap map() {
     var members =
         nodes.keySet().stream()
             .map(id -> new Member(id, "z" + id, "h", 1, id, node(id).state, id))
@@ -120,7 +138,7 @@ public final class ReportingNodes {
   }
 
   /** The members as {@code a} knows them. */
-  Members members() {
+  public Members members() {
     return new Members() {
       @Override
       public Member self() {
@@ -135,7 +153,7 @@ public final class ReportingNodes {
   }
 
   public Reports reports() {
-    var byNode = new HashMap<String, NodeStatus>();
+    var byNode = new HashMap<String, NodeReport>();
     nodes.forEach(
         (id, node) -> {
           if (!node.down) {
@@ -145,7 +163,7 @@ public final class ReportingNodes {
     return new Reports(map(), byNode, emptyGroups, recency);
   }
 
-  private NodeStatus report(String id, Node node) {
+  private NodeReport report(String id, Node node) {
     var groups =
         new ArrayList<>(
             List.of(
@@ -160,7 +178,7 @@ public final class ReportingNodes {
                 new Group("zone/z" + id, id, 1, List.of(id), List.of())));
     groups.addAll(node.moreReplicas);
     var findings =
-        new Findings(
+        new NodeFindings(
             node.damaged,
             node.full,
             false,
@@ -176,11 +194,11 @@ public final class ReportingNodes {
             node.certificate,
             Map.of(
                 "region",
-                Census.Basis.placement(node.map.orElseGet(this::map), new Scope.Region())),
+                BlobCensus.Basis.placement(node.map.orElseGet(this::map), new Scope.Region())),
             node.drivesAbsent,
             node.shortScopes,
             node.strict);
-    return new NodeStatus(
+    return new NodeReport(
         id,
         node.missing,
         0,
@@ -202,25 +220,36 @@ public final class ReportingNodes {
   }
 
   /** Lets {@code a} report a count of the region, of the nodes that answer now. */
-  void counted(long degraded, long unavailable, long lost, Map<String, Long> lacking) {
+  public void counted(long degraded, long unavailable, long lost, Map<String, Long> lacking) {
     counted(
         Map.of(State.DEGRADED, degraded, State.UNAVAILABLE, unavailable, State.LOST, lost),
         lacking,
         false);
   }
 
-  void counted(Map<State, Long> states, Map<String, Long> lacking, boolean estimated) {
-    var basis = CensusDuties.basis(new Scope.Region(), reports());
+  public void counted(Map<State, Long> states, Map<String, Long> lacking, boolean estimated) {
+    var basis = new ScopeReports(new Scope.Region(), reports()).basis();
     node("a").censuses =
-        List.of(new Census("region", basis, 100, states, lacking, estimated, margin, 0));
+        List.of(new BlobCensus("region", basis, 100, states, lacking, estimated, margin, 0));
   }
 
-  ClusterStatus status() {
-    return ClusterStatus.of("c1", reports(), safeguards);
+  public ClusterStatus status() {
+    var store =
+        new StoreFacts(
+            "c1",
+            safeguards,
+            LayoutStatus.NONE,
+            indexNodes,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            readOnly,
+            Instant.EPOCH);
+    return ClusterStatus.of(reports(), store, services);
   }
 
   /** Each condition as its name and count. */
-  List<String> conditions() {
+  public List<String> conditions() {
     return status().conditions().stream().map(one -> one.name() + " " + one.count()).toList();
   }
 

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.cluster.report.PeerView;
+import coffer.node.cluster.report.SettingDigests;
 import coffer.node.peer.route.WireJson;
 import java.util.Collections;
 import java.util.List;

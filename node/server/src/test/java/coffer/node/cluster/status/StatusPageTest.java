@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.cluster.report.NodeReport;
 import coffer.node.config.StartException;
 import coffer.node.peer.ReleasedMessages;
 import coffer.node.peer.route.WireJson;
@@ -67,7 +68,7 @@ final class StatusPageTest {
 
   @Test
   void reportOfRelease050IsReadable() throws IOException {
-    assertEquals(List.of(), assertKept("NodeStatus", NodeStatus.class).findings().shortScopes());
+    assertEquals(List.of(), assertKept("NodeStatus", NodeReport.class).findings().shortScopes());
   }
 
   @Test

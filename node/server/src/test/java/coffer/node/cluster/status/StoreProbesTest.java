@@ -2,6 +2,7 @@ package coffer.node.cluster.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import coffer.node.cluster.tolerance.Safeguards;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

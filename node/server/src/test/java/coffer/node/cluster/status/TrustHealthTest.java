@@ -42,7 +42,7 @@ final class TrustHealthTest {
   private static String names(TrustHealth health) {
     return health
         .conditions(List.of(PeerNode.member("member", 1)))
-        .map(Condition::name)
+        .map(HealthCondition::name)
         .collect(Collectors.joining(" "));
   }
 }

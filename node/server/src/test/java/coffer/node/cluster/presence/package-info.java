@@ -1,0 +1,4 @@
+@NullMarked
+package coffer.node.cluster.presence;
+
+import org.jspecify.annotations.NullMarked;

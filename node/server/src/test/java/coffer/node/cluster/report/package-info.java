@@ -1,0 +1,4 @@
+@NullMarked
+package coffer.node.cluster.report;
+
+import org.jspecify.annotations.NullMarked;
