@@ -277,11 +277,11 @@ public enum ConditionKind {
    * @param summary with {@code %s} for the first few of them
    */
   Stream<HealthCondition> naming(List<String> names, String summary) {
-    return of(names.size(), summary.replace("%s", FirstFew.of(names)));
+    return of(names.size(), summary.replace("%s", FirstFew.inOrder(names)));
   }
 
   /** As {@link #naming}, for nodes. */
   Stream<HealthCondition> about(List<Member> nodes, String summary) {
-    return naming(nodes.stream().map(Member::label).toList(), summary);
+    return naming(nodes.stream().map(Member::label).sorted().toList(), summary);
   }
 }

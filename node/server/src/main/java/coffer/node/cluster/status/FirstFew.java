@@ -10,8 +10,13 @@ final class FirstFew {
 
   private FirstFew() {}
 
+  /** Sorts the names, so that all nodes give the same summary. */
   static String of(List<String> names) {
-    var shown = names.stream().sorted().limit(NAMES_MAX).collect(Collectors.joining(", "));
+    return inOrder(names.stream().sorted().toList());
+  }
+
+  static String inOrder(List<String> names) {
+    var shown = names.stream().limit(NAMES_MAX).collect(Collectors.joining(", "));
     return names.size() > NAMES_MAX
         ? shown + " and " + (names.size() - NAMES_MAX) + " more"
         : shown;

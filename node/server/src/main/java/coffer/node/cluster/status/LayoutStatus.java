@@ -76,12 +76,12 @@ public record LayoutStatus(
 
   Stream<HealthCondition> conditions(ClusterMap map) {
     UnaryOperator<String> name = id -> map.member(id).map(Member::label).orElse(id);
-    var out = absent.stream().filter(Absent::out).map(node -> name.apply(node.node())).toList();
+    var out = absent.stream().filter(Absent::out).map(node -> name.apply(node.node())).sorted().toList();
     var kept =
         absent.stream()
             .filter(node -> !node.out())
             .map(node -> name.apply(node.node()) + " (" + node.reason() + ")")
-            .toList();
+            .sorted().toList();
     var maintained =
         maintenance.stream()
             .map(
@@ -89,10 +89,10 @@ public record LayoutStatus(
                     (one.node() == null ? "all nodes" : name.apply(one.node()))
                         + " until "
                         + Instant.ofEpochMilli(one.until()))
-            .toList();
+            .sorted().toList();
     return Stream.of(
             ConditionKind.LAYOUT_BEHIND.naming(
-                behind.stream().map(name).toList(),
+                behind.stream().map(name).sorted().toList(),
                 "The layout does not reflect yet that these nodes have joined or gone: %s."),
             ConditionKind.NODES_OUT.naming(out, "The data of %s is rebuilt on the other nodes."),
             ConditionKind.REBUILD_HELD_BACK.naming(
