@@ -9,11 +9,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.Signature;
 import java.security.spec.MGF1ParameterSpec;
 import java.security.spec.X509EncodedKeySpec;
+import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import javax.crypto.Cipher;
@@ -24,6 +27,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.core.SdkBytes;
 import software.amazon.awssdk.services.kms.KmsClient;
 import software.amazon.awssdk.services.kms.model.AlgorithmSpec;
@@ -321,5 +325,14 @@ final class KeyServiceIT {
         kms.encrypt(b -> b.keyId(key).plaintext(SdkBytes.fromUtf8String("kept"))).ciphertextBlob();
     server.killAndRestartEmbedded();
     assertEquals("kept", kms.decrypt(b -> b.ciphertextBlob(sealed)).plaintext().asUtf8String());
+  }
+
+  @Test
+  void newStoreWithoutS3HasNothingToConvert(@TempDir Path folder) throws Exception {
+    var config = Files.writeString(folder.resolve("kms.conf"), "s3 = false");
+    try (var service = StartedServer.embedded("--config", config.toString())) {
+      var status = new HealthPages(service.endpoint()).await(seen -> seen.conversion().done());
+      assertEquals(List.of(), status.nodes().getFirst().activities());
+    }
   }
 }

@@ -218,6 +218,11 @@ final class ClientServices {
     var crashes = new CrashCounts(folder.path().resolve("crashes"), Clock.systemUTC());
     stopWith.accept("crash counts", crashes);
     if (!settings.s3() && base.others().isEmpty()) {
+      health
+          .services()
+          .started(
+              new ServiceSources.OfObjects(
+                  SealingWorker.watch(base.index(), sealingWorkers()), Optional::empty));
       keys.addTo(base.workers().group(), crashes);
       rekey.serve(Optional.empty());
       var gateway = new KeyServiceGateway(keys.dependencies());
@@ -344,9 +349,8 @@ final class ClientServices {
         Optional.of(
             new NodeSteps.ObjectServices(
                 new Reencryptor(index.index(), streams), buckets, collectGarbage)));
-    var sealing = base.workers().group();
-    stopWith.accept("sealing of old checksums", sealing);
-    var sealsChecksums = SealingWorker.start(index, streams, pacing, crashes, sealing);
+
+    var sealsChecksums = SealingWorker.start(index, streams, pacing, crashes, sealingWorkers());
     var deletions = new PendingDeletions(index);
     housekeeping.every(LOCKED_KEYS_INTERVAL, "dependents of keys to be deleted", deletions::review);
     health.services().started(new ServiceSources.OfObjects(sealsChecksums, deletions::dependents));
@@ -403,6 +407,12 @@ final class ClientServices {
         "reloading the TLS certificate",
         () -> certificate.refresh(machineClock.instant()));
     stopWith.accept("watch of the TLS certificate", tasks);
+  }
+
+  private Workers sealingWorkers() {
+    var sealing = base.workers().group();
+    stopWith.accept("sealing of old checksums", sealing);
+    return sealing;
   }
 
   private NodeHealth health(DataFolder folder, Quarantine quarantine, Optional<Mirrors> mirrors) {

@@ -4,6 +4,7 @@ import coffer.kms.key.KeyStates;
 import coffer.node.index.IndexBackup;
 import coffer.node.index.IndexNode;
 import coffer.node.index.OpenChecksums;
+import coffer.node.index.record.SealingProgress;
 import coffer.node.object.ChecksumSealing;
 import coffer.node.object.StoredStreams;
 import coffer.node.peer.level.FeatureLevel;
@@ -12,6 +13,7 @@ import coffer.node.runtime.pace.Work;
 import coffer.worker.CrashCounts;
 import coffer.worker.Workers;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /** Runs the {@link ChecksumConversion} on the replicas of a node. */
@@ -39,6 +41,30 @@ public final class SealingWorker implements ChecksumConversion.Host {
                     : conversion.review())
         .wake();
     return () -> index.level().reached(FeatureLevel.SECRECY) && conversion.isPending();
+  }
+
+  /**
+   * For a node without S3, which cannot seal. Returns a test of whether old checksums wait for a
+   * start with S3.
+   */
+  public static BooleanSupplier watch(IndexNode index, Workers workers) {
+    var pending = new AtomicBoolean(true);
+    var search =
+        workers.onDemand(
+            "sealing of old checksums",
+            () ->
+                pending.set(!OpenChecksums.of(index).stream().allMatch(SealingWorker::isSettled)));
+    // A restore may bring some.
+    index.events().onOpenChecksums(search::wake);
+    search.wake();
+    return pending::get;
+  }
+
+  private static boolean isSettled(OpenChecksums rows) {
+    var progress = rows.progress();
+    return progress.revision() > 0
+        ? progress.stage() == SealingProgress.Stage.DONE
+        : rows.isSmallAndSealed();
   }
 
   /** The name under which crashes are counted. It changes whenever a pass saves its position. */

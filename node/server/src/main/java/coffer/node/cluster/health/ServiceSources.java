@@ -24,7 +24,7 @@ public final class ServiceSources {
       Supplier<SettingDigests> settings) {}
 
   /**
-   * Those of a node that serves objects.
+   * Those that concern the objects.
    *
    * @param sealsChecksums whether checksums of an earlier release are still being sealed
    * @param keyDependents the objects under keys that await deletion

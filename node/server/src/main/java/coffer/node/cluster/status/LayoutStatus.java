@@ -76,12 +76,14 @@ public record LayoutStatus(
 
   Stream<HealthCondition> conditions(ClusterMap map) {
     UnaryOperator<String> name = id -> map.member(id).map(Member::label).orElse(id);
-    var out = absent.stream().filter(Absent::out).map(node -> name.apply(node.node())).sorted().toList();
+    var out =
+        absent.stream().filter(Absent::out).map(node -> name.apply(node.node())).sorted().toList();
     var kept =
         absent.stream()
             .filter(node -> !node.out())
             .map(node -> name.apply(node.node()) + " (" + node.reason() + ")")
-            .sorted().toList();
+            .sorted()
+            .toList();
     var maintained =
         maintenance.stream()
             .map(
@@ -89,7 +91,8 @@ public record LayoutStatus(
                     (one.node() == null ? "all nodes" : name.apply(one.node()))
                         + " until "
                         + Instant.ofEpochMilli(one.until()))
-            .sorted().toList();
+            .sorted()
+            .toList();
     return Stream.of(
             ConditionKind.LAYOUT_BEHIND.naming(
                 behind.stream().map(name).sorted().toList(),
