@@ -7,6 +7,7 @@ import coffer.node.planner.OutPolicy.Verdict;
 import coffer.node.runtime.Count;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -60,8 +61,11 @@ final class LayoutKeeper {
     // A member that joins while the others are asked must not pass for one without capacity.
     var members = region.members();
     var answers = region.capacities();
+    // After a pause of this node, one that is back may answer before its report arrives.
+    var away = new HashSet<>(region.away());
+    away.removeAll(answers.keySet());
     var stored = region.stored();
-    seen.note(members, region.away(), answers, nanos.getAsLong());
+    seen.note(members, away, answers, nanos.getAsLong());
     var next = stored.with(seen.basis(members, stored, clock.instant()));
     var input = new Input(members, next.basis(), seen.awaited(next.basis()));
     if (planning.isPlain(members, next) || planned.equals(Optional.of(input))) {

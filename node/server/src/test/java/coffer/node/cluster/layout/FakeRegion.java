@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A region in memory with its keeper, whose clocks move only when a test says so. */
@@ -29,6 +30,13 @@ final class FakeRegion implements Region {
   final Map<String, Member> members = new TreeMap<>();
   final Map<String, NodeCapacity> capacities = new HashMap<>();
   final Set<String> silent = new HashSet<>();
+
+  /** The nodes that answer, but still count as down. */
+  final Set<String> unreported = new HashSet<>();
+
+  /** The nodes that do not tell their capacity in time, and are not down. */
+  final Set<String> slow = new HashSet<>();
+
   final Planning planning;
   final LayoutAnswers answers;
   StoredLayouts rows = StoredLayouts.NONE;
@@ -138,13 +146,15 @@ final class FakeRegion implements Region {
 
   @Override
   public Set<String> away() {
-    return Set.copyOf(silent);
+    return Stream.concat(silent.stream(), unreported.stream()).collect(Collectors.toSet());
   }
 
   @Override
   public Map<String, NodeCapacity> capacities() {
     var answering = new HashMap<>(capacities);
-    answering.keySet().removeIf(id -> silent.contains(id) || !members.containsKey(id));
+    answering
+        .keySet()
+        .removeIf(id -> silent.contains(id) || slow.contains(id) || !members.containsKey(id));
     return answering;
   }
 

@@ -87,6 +87,16 @@ final class LayoutKeeperTest {
   }
 
   @Test
+  void nodeGoesOutOnlyIfItIsDownAndDoesNotAnswer() {
+    var region = FakeRegion.of(1, "a1", "a2", "a3", "a4", "a5", "a6", "a7");
+    region.slow.add("a6");
+    region.unreported.add("a7");
+    assertEquals(Set.of(), region.pass(60).out());
+    region.slow.add("a7");
+    assertEquals(Set.of("a7"), region.pass(31).out());
+  }
+
+  @Test
   void nodeGoesOutAfterItsTimeAndGetsItsOwnSlotsBack() {
     var region = FakeRegion.of(1, "a1", "a2", "a3", "a4", "a5", "a6", "a7");
     var before = region.layout();
