@@ -10,7 +10,9 @@ import coffer.node.storage.search.Patience;
 import coffer.node.storage.search.PieceSearch;
 import java.io.IOException;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -65,10 +67,15 @@ record BackupSources(Pieces pieces, ClusterView view) {
 
   /** The time limit is for this node's own drives, whose answers have none. */
   private PieceSearch<Source> search(List<Member> nodes) {
-    return Source.search(
-        pieces,
+    long limit = BackupService.CALL.timeout().toMillis();
+    return new PieceSearch<>(
         nodes.stream().filter(pieces::usable).toList(),
-        Patience.ONCE.atMost(BackupService.CALL.timeout().multipliedBy(2)));
+        (node, blobs) ->
+            Source.on(node, blobs, pieces)
+                .toCompletableFuture()
+                .orTimeout(limit, TimeUnit.MILLISECONDS),
+        Patience.ONCE,
+        new HashSet<>());
   }
 
   private static void ask(PieceSearch<Source> search, Function<Member, Stream<String>> blobsFor)

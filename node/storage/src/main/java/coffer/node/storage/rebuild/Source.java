@@ -5,10 +5,9 @@ import coffer.node.peer.partition.HeldBlob;
 import coffer.node.peer.placement.PieceId;
 import coffer.node.peer.placement.Slot;
 import coffer.node.storage.piece.Pieces;
-import coffer.node.storage.search.Patience;
 import coffer.node.storage.search.PieceSearch;
-import java.util.HashSet;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 
 /**
  * A whole piece that a node has reported.
@@ -23,16 +22,11 @@ public record Source(Member node, PieceId piece, int chunks, long bytes)
     this(node, PieceId.parse(held.blobId()), held.chunks(), held.storedBytes());
   }
 
-  /** Begins a search for the sources on these nodes. */
-  public static PieceSearch<Source> search(Pieces pieces, List<Member> nodes, Patience patience) {
-    return new PieceSearch<>(
-        nodes,
-        (node, blobIds) ->
-            pieces
-                .at(node, blobIds)
-                .thenApply(held -> held.stream().map(one -> new Source(node, one)).toList()),
-        patience,
-        new HashSet<>());
+  /** Asks a node for its sources of some blobs; the question of a {@link PieceSearch}. */
+  public static CompletionStage<List<Source>> on(Member node, List<String> blobIds, Pieces pieces) {
+    return pieces
+        .at(node, blobIds)
+        .thenApply(held -> held.stream().map(one -> new Source(node, one)).toList());
   }
 
   @Override

@@ -11,6 +11,7 @@ import coffer.node.storage.search.PieceSearch;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -49,7 +50,12 @@ final class RepairSources {
   List<Located> locate(List<BlobPieces> page, Predicate<Located> rare) throws InterruptedException {
     var nodes = members.all();
     var hanging = nodes.stream().filter(node -> !pieces.usable(node)).toList();
-    var search = Source.search(pieces, nodes, Patience.ONCE);
+    var search =
+        new PieceSearch<Source>(
+            nodes,
+            (node, blobIds) -> Source.on(node, blobIds, pieces),
+            Patience.ONCE,
+            new HashSet<>());
     search.ask(node -> hanging.contains(node) ? Stream.empty() : possiblyOn(node, page));
     if (!hanging.isEmpty()) {
       var again = page.stream().filter(blob -> rare.test(located(blob, nodes, search))).toList();
