@@ -104,7 +104,7 @@ public record DriveReport(
   }
 
   /** Whether even its reserve is used up, so that a vote or a start may fail to write there. */
-  public boolean isExhausted() {
+  public boolean hasUsedUpReserve() {
     return !outOfService && freeBytes < FreeSpace.lastPartOf(bytes);
   }
 

@@ -194,7 +194,8 @@ final class ClusterLimits {
             .filter(replica -> group.leader().isEmpty() || replica.leader().equals(group.leader()))
             .isPresent()
         && reports.drives(nodeId).stream()
-            .noneMatch(drive -> drive.holdsIndex() && (drive.outOfService() || drive.isExhausted()))
+            .noneMatch(
+                drive -> drive.holdsIndex() && (drive.outOfService() || drive.hasUsedUpReserve()))
         && reports
             .map()
             .member(nodeId)

@@ -21,7 +21,7 @@ record StandaloneLimits(
     int exhausted =
         (int)
             drives.stream()
-                .filter(drive -> ToleranceLimits.isUsed(drive) && drive.isExhausted())
+                .filter(drive -> ToleranceLimits.isUsed(drive) && drive.hasUsedUpReserve())
                 .count();
     limitDrives(
         Math.max(0, mirrors.current().size() - exhausted), "the reserve of some drives is used up");
