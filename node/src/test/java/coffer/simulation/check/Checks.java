@@ -149,10 +149,13 @@ public record Checks(SimulatedCluster cluster, Clients clients, Coverage coverag
   /** Requires that exactly the pieces of the layout remain, and that the repair then rests. */
   public void requireRest() {
     clients.abortUploads();
+    // The sweep leaves a blob alone while its id is from the future, as after a jump of the clock.
+    // One whose date comes during the wait would not have the time for its grace and quarantine.
+    long begunMillis = Scheduler.EPOCH.plus(Time.now()).toEpochMilli();
     // Only after this wait is it known whether a quarantine has filled up.
-    var disorder = Time.poll(RECOVERY_MAX.plus(cluster.garbageHold()), this::disorder);
+    var disorder = Time.poll(RECOVERY_MAX.plus(cluster.garbageHold()), () -> disorder(begunMillis));
     if (!disorder.isEmpty() && cluster.quarantineBacklog().isPositive()) {
-      disorder = Time.poll(cluster.quarantineBacklog(), this::disorder);
+      disorder = Time.poll(cluster.quarantineBacklog(), () -> disorder(begunMillis));
     }
     Violation.unlessEmpty("every piece is in its place, and all other space is freed", disorder);
     Time.require(
@@ -166,7 +169,7 @@ public record Checks(SimulatedCluster cluster, Clients clients, Coverage coverag
         });
   }
 
-  private List<String> disorder() {
+  private List<String> disorder(long begunMillis) {
     var asked = cluster.any();
     status(asked);
     var map = asked.ask(node -> node.get(IndexNode.class).view().map());
@@ -179,14 +182,12 @@ public record Checks(SimulatedCluster cluster, Clients clients, Coverage coverag
         (blobId, scope) ->
             map.slots(scope, blobId)
                 .forEach(slot -> wanted.add(slot.piece().text() + " " + names.get(slot.nodeId()))));
-    // The sweep leaves a blob alone while its id is from the future, as after a jump of the clock.
-    long now = Scheduler.EPOCH.plus(Time.now()).toEpochMilli();
     var pieces =
         Inventory.of(cluster.nodes()).pieces().stream()
             .filter(
                 piece ->
                     blobs.containsKey(piece.id().blobId())
-                        || (LocalBlobs.millisOf(piece.id().blobId()) <= now
+                        || (LocalBlobs.millisOf(piece.id().blobId()) <= begunMillis
                             && !isUnfinished(piece)));
     return new Inventory(pieces.toList()).differences(wanted);
   }
