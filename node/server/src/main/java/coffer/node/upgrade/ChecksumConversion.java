@@ -106,11 +106,23 @@ public final class ChecksumConversion {
     settledAfter = replicas.stream().allMatch(settled) ? before : UNSETTLED;
   }
 
-  private boolean isSettled(OpenChecksums rows) {
+  /**
+   * Whether a group has nothing left to seal or erase.
+   *
+   * @param scan is asked only for a group without a progress row
+   */
+  static boolean isSettled(OpenChecksums rows, Predicate<OpenChecksums> scan) {
     var progress = rows.progress();
-    if (progress.revision() > 0) {
-      return progress.stage() == SealingProgress.Stage.DONE;
-    }
+    return progress.revision() > 0
+        ? progress.stage() == SealingProgress.Stage.DONE
+        : scan.test(rows);
+  }
+
+  private boolean isSettled(OpenChecksums rows) {
+    return isSettled(rows, this::scansAsSealed);
+  }
+
+  private boolean scansAsSealed(OpenChecksums rows) {
     boolean leads = host.mayConvert(rows.group());
     var scan = scans.get(rows.group());
     if (scan == null || (leads && !scan.asLeader())) {

@@ -4,7 +4,6 @@ import coffer.kms.key.KeyStates;
 import coffer.node.index.IndexBackup;
 import coffer.node.index.IndexNode;
 import coffer.node.index.OpenChecksums;
-import coffer.node.index.record.SealingProgress;
 import coffer.node.object.ChecksumSealing;
 import coffer.node.object.StoredStreams;
 import coffer.node.peer.level.FeatureLevel;
@@ -61,10 +60,7 @@ public final class SealingWorker implements ChecksumConversion.Host {
   }
 
   private static boolean isSettled(OpenChecksums rows) {
-    var progress = rows.progress();
-    return progress.revision() > 0
-        ? progress.stage() == SealingProgress.Stage.DONE
-        : rows.isSmallAndSealed();
+    return ChecksumConversion.isSettled(rows, OpenChecksums::isSmallAndSealed);
   }
 
   /** The name under which crashes are counted. It changes whenever a pass saves its position. */
