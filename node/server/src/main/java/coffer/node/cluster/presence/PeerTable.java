@@ -137,10 +137,10 @@ public final class PeerTable {
       for (var port : Port.values()) {
         var link = new Link(row.getKey(), port);
         boolean fails = failing.contains(link);
-        if (row.getValue().observePort(port, fails, () -> isHeardByAny(link.nodeId()), now)) {
-          faults.add(new LinkFault(link, true));
-        } else if (fails) {
-          faults.add(new LinkFault(link, false));
+        boolean lasting =
+            row.getValue().observePort(port, fails, () -> isHeardByAny(link.nodeId()), now);
+        if (fails) {
+          faults.add(new LinkFault(link, lasting));
         }
       }
     }

@@ -52,15 +52,11 @@ public record Edition(long number, NodeReport report) {
 
   public byte[] answer(Form form) {
     return switch (form) {
-      case PLAIN -> json(report);
-      case WHOLE -> numbered(json(report));
-      case WITHOUT_LISTENERS -> numbered(json(KnownListeners.omit(report)));
+      case PLAIN -> WireJson.bytes(report);
+      case WHOLE -> numbered(WireJson.bytes(report));
+      case WITHOUT_LISTENERS -> numbered(WireJson.bytes(KnownListeners.omit(report)));
       case FIGURES -> figures();
     };
-  }
-
-  private static byte[] json(NodeReport report) {
-    return WireJson.bytes(report);
   }
 
   private byte[] numbered(byte[] json) {
