@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The promises that need a look at the whole cluster. Each method blocks, or fails the run. */
@@ -150,14 +151,10 @@ public record Checks(SimulatedCluster cluster, Clients clients, Coverage coverag
   public void requireRest() {
     clients.abortUploads();
     // The sweep leaves a blob alone while its id is from the future, as after a jump of the clock.
-    // One whose date comes during the wait would not have the time for its grace and quarantine.
-    long begunMillis = Scheduler.EPOCH.plus(Time.now()).toEpochMilli();
-    // Only after this wait is it known whether a quarantine has filled up.
-    var disorder = Time.poll(RECOVERY_MAX.plus(cluster.garbageHold()), () -> disorder(begunMillis));
-    if (!disorder.isEmpty() && cluster.quarantineBacklog().isPositive()) {
-      disorder = Time.poll(cluster.quarantineBacklog(), () -> disorder(begunMillis));
-    }
-    Violation.unlessEmpty("every piece is in its place, and all other space is freed", disorder);
+    // One whose date comes during the first wait gets a second for its grace and quarantine.
+    long begunMillis = dateMillis();
+    requireOrder(() -> disorder(begunMillis));
+    requireOrder(() -> disorder(dateMillis()));
     Time.require(
         "background work stops",
         RECOVERY_MAX,
@@ -169,7 +166,21 @@ public record Checks(SimulatedCluster cluster, Clients clients, Coverage coverag
         });
   }
 
-  private List<String> disorder(long begunMillis) {
+  private void requireOrder(Supplier<List<String>> disorder) {
+    // Only after this wait is it known whether a quarantine has filled up.
+    var left = Time.poll(RECOVERY_MAX.plus(cluster.garbageHold()), disorder);
+    if (!left.isEmpty() && cluster.quarantineBacklog().isPositive()) {
+      left = Time.poll(cluster.quarantineBacklog(), disorder);
+    }
+    Violation.unlessEmpty("every piece is in its place, and all other space is freed", left);
+  }
+
+  private static long dateMillis() {
+    return Scheduler.EPOCH.plus(Time.now()).toEpochMilli();
+  }
+
+  /** Leaves out the unreferenced blobs whose ids are dated after the given time. */
+  private List<String> disorder(long dueMillis) {
     var asked = cluster.any();
     status(asked);
     var map = asked.ask(node -> node.get(IndexNode.class).view().map());
@@ -187,7 +198,7 @@ public record Checks(SimulatedCluster cluster, Clients clients, Coverage coverag
             .filter(
                 piece ->
                     blobs.containsKey(piece.id().blobId())
-                        || (LocalBlobs.millisOf(piece.id().blobId()) <= begunMillis
+                        || (LocalBlobs.millisOf(piece.id().blobId()) <= dueMillis
                             && !isUnfinished(piece)));
     return new Inventory(pieces.toList()).differences(wanted);
   }
