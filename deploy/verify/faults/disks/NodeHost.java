@@ -5,6 +5,7 @@ import coffer.node.cli.CommandFailure;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
 import coffer.node.start.NodeSupervisor;
+import coffer.node.start.Platform;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
@@ -55,7 +56,7 @@ final class NodeHost {
           NodeConfiguration.of(
               NodeOptions.parse(options.toArray(String[]::new)),
               Map.of("COFFER_SINGLE_NODE_ZONES", "true", "COFFER_SIMULATED_ZONES", "true"));
-      var supervisor = new NodeSupervisor(configuration, Clock.systemUTC());
+      var supervisor = new NodeSupervisor(configuration, Platform.ofMachine(Clock.systemUTC()), NodeSupervisor.Exit.HALT);
       supervisor.start();
       nodes.put(name, supervisor);
     }

@@ -243,48 +243,49 @@ TASKS = {
     "node/index/outbox/ReplicatedOutboxes":
         {METADATA: REPORTS, WRITES: Proven("sqs:SendMessage", "test_policy_admits_a_foreign_bucket_and_shuts_it_out_again")},
     """outbound/OutboundClient http/event/webhook/Courier:* http/event/webhook/Webhooks
-       node/start/event/NodeTargets:review-of-webhooks""": {METADATA: REPORTS},
+       node/start/NodeTargets:review-of-webhooks""": {METADATA: REPORTS},
     "node/object/lifecycle/Housekeeping:lifecycle node/start/NodeEvents:bounds-of-outboxes": {DELETES: Excepted("Lifecycle")},
-    "node/start/KeyServices:key-rotation-and-deletion": {WRITES: Excepted("Lifecycle"), DELETES: Excepted("Lifecycle")},
+    "node/start/KeyUpkeep:key-rotation-and-deletion": {WRITES: Excepted("Lifecycle"), DELETES: Excepted("Lifecycle")},
     "node/backup/HeldGarbage:* node/backup/format/* node/backup/service/*": {DATA: UPKEEP, METADATA: UPKEEP, WRITES: UPKEEP},
-    """node/storage/* node/index/* node/cluster/* node/folder/* node/start/ClientServices:sweep node/object/lifecycle/Recoding:*
+    """node/storage/* node/index/* node/cluster/* node/folder/* node/start/ObjectUpkeep:sweep node/object/lifecycle/Recoding:*
        node/object/lifecycle/Housekeeping:garbage node/object/lifecycle/Housekeeping:garbage-while-room-is-scarce
        node/upgrade/SealingWorker:sealing-of-old-checksums
-       node/start/AbandonedParts node/start/ClusterServices:* node/start/StandaloneHealing:starting-the-repair""":
+       node/start/AbandonedParts node/start/MemberUpkeep:* node/start/MemberRepair:*
+       node/start/StandaloneHealing:starting-the-repair""":
         {DATA: UPKEEP, WRITES: UPKEEP, DELETES: UPKEEP},
-    """audit/AuditShelf node/start/NodeAuditLogs:copies-of-audit-logs node/start/KeyServices:count-of-anonymous-calls
+    """audit/AuditShelf node/start/NodeAuditLogs:copies-of-audit-logs node/start/KeyUpkeep:count-of-anonymous-calls
        logfile/LogQueue
-       node/start/ClientServices:review-of-configurations node/start/KeyServices:review-of-key-policies
-       node/start/KeyServices:last-use-of-access-keys node/start/KeyServices:last-use-of-KMS-keys
-       node/start/ClientServices:dependents-of-keys-to-be-deleted
+       node/start/ObjectUpkeep:review-of-configurations node/start/KeyUpkeep:review-of-key-policies
+       node/start/KeyUpkeep:last-use-of-access-keys node/start/KeyUpkeep:last-use-of-KMS-keys
+       node/start/ObjectUpkeep:dependents-of-keys-to-be-deleted
        node/start/NodeEvents:failures-of-targets node/start/NodeEvents:backlogs-of-events
-       node/start/NodeQuotas:use-of-accounts-in-other-zones node/start/event/NodeReplication:lag-of-replication""": {METADATA: UPKEEP},
+       node/start/NodeQuotas:use-of-accounts-in-other-zones node/start/NodeReplication:lag-of-replication""": {METADATA: UPKEEP},
     # These work for a request, whose route has the effects.
     """kms/actor/KmsActor kms/key/CalculationThreads http/s3/operation/DigestThreads http/sqs/SqsEndpoint http/control/JobCalls
        node/replication/SiteTrial node/object/filesystem/FileThreads
-       http/wire/DocumentThreads node/object/Rewrapping node/start/ClientServices:review-of-listeners node/start/NodeHolds:*
+       http/wire/DocumentThreads node/object/Rewrapping node/start/BackgroundTasks:review-of-listeners node/start/NodeHolds:*
        node/start/event/ListenerFeed:events-for-listeners""": {},
     # These touch nothing of an account.
     """worker/Worker node/peer/* node/runtime/* node/bucket/StandaloneBuckets node/start/Announcer:* node/start/event/EventTasks
        node/start/NodeSupervisor node/start/SlowStopLog node/start/StartupFutures
-       node/start/ClientServices:reloading-the-TLS-certificate node/start/KeyServices:renewal-of-the-certificate-for-clients
-       node/start/KeyServices:contact-with-the-region node/start/event/NodePause:location-of-the-data-folder
+       node/start/BackgroundTasks:reloading-the-TLS-certificate node/start/KeyUpkeep:renewal-of-the-certificate-for-clients
+       node/start/KeyUpkeep:contact-with-the-region node/start/event/NodePause:location-of-the-data-folder
        node/start/FolderWatch:watch-of-the-data-folder node/start/NodeEvents:memory-of-queues
-       node/start/Node:watch-of-virtual-threads node/runtime/dispatch/CarrierWatch
-       node/folder/Ballast:ballast node/start/Node:wait-for-room node/start/SealWatch:check-of-the-root-key's-seal
-       kms/rootkey/OutsideSeal node/config/seal/SealProgram""": {},
+       node/start/LockedFolder:watch-of-virtual-threads node/runtime/dispatch/CarrierWatch
+       node/folder/Ballast:ballast node/start/StartCompletion:wait-for-room node/start/SealWatch:check-of-the-root-key's-seal
+       kms/rootkey/OutsideSeal node/config/seal/SealProgram node/lab/LabControl""": {},
 }
 
 # Each task that acts for an account is in one of these two tables. This one has the tasks by the class that counts their crashes.
 COUNTED = {
     "http/batch/JobRunner": "node/start/NodeJobs:review-of-jobs http/batch/JobRunner http/batch/Execution http/batch/Transfers",
     "http/event/webhook/Courier": """outbound/OutboundClient http/event/webhook/Courier:* http/event/webhook/Webhooks
-       node/start/event/NodeTargets:review-of-webhooks""",
+       node/start/NodeTargets:review-of-webhooks""",
     "http/observe/inventory/InventoryRun": "node/start/Deliveries:inventory",
     "node/object/lifecycle/LifecycleRun": "node/object/lifecycle/Housekeeping:lifecycle",
     "node/replication/Replicator": "node/replication/Lane node/replication/Replicator:replication",
-    "node/start/KeyServices": "node/start/KeyServices:review-of-key-policies",
-    "node/start/LegacyConfigurations": "node/start/ClientServices:review-of-configurations",
+    "node/start/KeyUpkeep": "node/start/KeyUpkeep:review-of-key-policies",
+    "node/start/LegacyConfigurations": "node/start/ObjectUpkeep:review-of-configurations",
     "node/upgrade/SealingWorker": "node/upgrade/SealingWorker:sealing-of-old-checksums",
 }
 UNCOUNTED = {
@@ -292,7 +293,7 @@ UNCOUNTED = {
     "The operator writes its input.": "node/start/NodeDeclarations:declarations",
     "It handles only small rows, and for all accounts at once.": """node/start/NodeJobs:expiry-of-jobs
        node/index/outbox/ReplicatedOutboxes node/start/NodeEvents:bounds-of-outboxes
-       node/start/KeyServices:key-rotation-and-deletion""",
+       node/start/KeyUpkeep:key-rotation-and-deletion""",
 }
 
 

@@ -4,6 +4,7 @@ import coffer.node.cli.CofferCommand;
 import coffer.node.cli.CommandFailure;
 import coffer.node.cli.ServeCommand;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
@@ -15,8 +16,13 @@ public final class Main {
   private Main() {}
 
   public static void main(String[] arguments) {
+    execute(() -> command(List.of(arguments)));
+  }
+
+  /** Runs the command of this process, and ends the process if that fails. */
+  public static void execute(Supplier<Runnable> command) {
     TRANSPORT.setLevel(Level.WARNING);
-    int code = run(List.of(arguments));
+    int code = run(command);
     // After a successful serve, the node's threads keep the process alive.
     if (code != 0) {
       System.exit(code);
@@ -25,12 +31,20 @@ public final class Main {
 
   /** Runs a command line, and returns its exit code. */
   public static int run(List<String> words) {
+    return run(() -> command(words));
+  }
+
+  private static int run(Supplier<Runnable> command) {
     try {
-      ServeCommand.parsePlain(words).orElseGet(() -> CofferCommand.parse(words)).run();
+      command.get().run();
       return 0;
     } catch (RuntimeException failed) {
       System.err.println("coffer: " + CommandFailure.message(failed));
       return CommandFailure.status(failed);
     }
+  }
+
+  private static Runnable command(List<String> words) {
+    return ServeCommand.parsePlain(words).orElseGet(() -> CofferCommand.parse(words));
   }
 }

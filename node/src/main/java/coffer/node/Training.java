@@ -2,11 +2,11 @@ package coffer.node;
 
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
-import coffer.node.config.OffsetClock;
 import coffer.node.start.Node;
 import coffer.stage.Reason;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +48,6 @@ final class Training {
 
   private static Node.Started start(List<String> options, Map<String, String> environment) {
     var parsed = NodeOptions.parsePlain(options).orElseThrow();
-    return Node.start(NodeConfiguration.of(parsed, environment), OffsetClock.system(), () -> {});
+    return Node.start(NodeConfiguration.of(parsed, environment), Clock.systemUTC(), () -> {});
   }
 }

@@ -3,6 +3,7 @@ package coffer.clients;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
 import coffer.node.start.NodeSupervisor;
+import coffer.node.start.Platform;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,9 @@ final class EmbeddedNode implements StartedServer.Run {
   EmbeddedNode(List<String> options, Map<String, String> environment, Clock clock) {
     var configuration =
         NodeConfiguration.of(NodeOptions.parse(options.toArray(String[]::new)), environment);
-    supervisor = new NodeSupervisor(configuration, clock, System.err::println);
+    supervisor =
+        new NodeSupervisor(
+            configuration, Platform.ofMachine(clock), (_, reason) -> System.err.println(reason));
     supervisor.start();
   }
 

@@ -14,6 +14,7 @@ import coffer.node.config.DataFolder;
 import coffer.node.peer.HttpPeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
+import coffer.node.peer.PeerNetwork;
 import coffer.node.peer.PeerPath;
 import coffer.node.peer.PeerRefusal;
 import coffer.node.peer.ReleasedMessages;
@@ -149,7 +150,9 @@ final class NodeChangesIT {
           ClusterAuthority.open(ClusterFolder.tls(first.data()), rootKey, Clock.systemUTC());
       var name = new NodeName(DataFolder.clusterIdOf(first.data()), ZONE, folder.nodeId());
       var to = new Member(folder.nodeId(), ZONE, "127.0.0.1", port, "", Member.State.ACTIVE, "");
-      try (var calls = new HttpPeerCalls(new NodeTls(authority, name, List.of("127.0.0.1")))) {
+      try (var calls =
+          new HttpPeerCalls(
+              PeerNetwork.SOCKETS, new NodeTls(authority, name, List.of("127.0.0.1")))) {
         var find =
             ReleasedMessages.of("call").stream()
                 .filter(call -> call.name().equals("FindBucket"))

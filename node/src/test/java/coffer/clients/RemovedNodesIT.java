@@ -15,6 +15,7 @@ import coffer.node.peer.AddressBook;
 import coffer.node.peer.HttpPeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerException;
+import coffer.node.peer.PeerNetwork;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.peer.tls.NodeName;
 import coffer.node.peer.tls.NodeTls;
@@ -156,7 +157,9 @@ final class RemovedNodesIT {
       var authority =
           ClusterAuthority.open(ClusterFolder.tls(removed.data()), rootKey, Clock.systemUTC());
       var name = new NodeName(folder.clusterId(), self.zone(), self.nodeId());
-      try (var calls = new HttpPeerCalls(new NodeTls(authority, name, List.of(self.host())))) {
+      try (var calls =
+          new HttpPeerCalls(
+              PeerNetwork.SOCKETS, new NodeTls(authority, name, List.of(self.host())))) {
         for (var path :
             List.of("/status", "/index/region", "/chunks/held", "/snapshot/region", "/admin/v1")) {
           var refusal =

@@ -16,7 +16,7 @@ import coffer.http.s3.configuration.InventoryConfiguration;
 import coffer.http.s3.configuration.RuleParsing;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerHandler;
-import coffer.node.peer.UnauthenticatedCall;
+import coffer.node.peer.PeerNetwork;
 import coffer.policy.ParsedDocuments;
 import coffer.stage.StageFailure;
 import coffer.store.Failure;
@@ -248,13 +248,24 @@ final class DependenciesTest {
         .accessTargetWhere(
             JavaAccess.Predicates.targetOwner(
                     JavaClass.Predicates.assignableTo(PeerCalls.class)
-                        .or(JavaClass.Predicates.assignableTo(UnauthenticatedCall.class)))
+                        .or(JavaClass.Predicates.assignableTo(PeerNetwork.class)))
                 .and(
                     JavaAccess.Predicates.target(
                         HasName.Predicates.nameMatching("call|stream|open|post"))))
         .orShould()
         .dependOnClassesThat()
         .belongToAnyOf(PeerHandler.Answer.class, PeerHandler.Call.class)
+        .check(CLASSES);
+  }
+
+  @Test
+  void onlyItsMainClassLoadsTheFaultsOfTheLab() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage("coffer.node.lab")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("coffer.node.lab")
         .check(CLASSES);
   }
 

@@ -19,7 +19,7 @@ final class RootKeyUsesTest {
   /** The beginnings of the rows of the manual's table, by the class that derives or wraps. */
   private static final Map<String, String> SECRETS =
       Map.ofEntries(
-          Map.entry("KeyServices", "Keys of sessions"),
+          Map.entry("KeyProtocols", "Keys of sessions"),
           Map.entry("JoinTokens", "Keys of join tokens"),
           Map.entry("AuditKeys", "Keys that authenticate"),
           Map.entry("FolderBinding", "Keys that authenticate"),

@@ -49,7 +49,7 @@ final class ThreadsTest {
           "the proof that virtual threads still run",
           "CarrierWatch",
           "a socket's server",
-          "AdminSocket BackupService PeerChannel IncomingStream",
+          "AdminSocket BackupService PeerChannel IncomingStream LabControl",
           "a blocking answer to one request or call",
           """
           AdminApi JobCalls SqsEndpoint PeerRoute Webhooks SiteTrial BlobRead Feeds TraceRoutes

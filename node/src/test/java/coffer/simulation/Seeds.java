@@ -1,5 +1,6 @@
 package coffer.simulation;
 
+import coffer.node.peer.placement.TableSizes;
 import coffer.node.runtime.dispatch.CarrierWatch;
 import coffer.simulation.check.Coverage;
 import coffer.simulation.check.LogWatch;
@@ -28,6 +29,8 @@ public final class Seeds {
   }
 
   public static void main(String[] arguments) {
+    // 64 partitions in place of 4,096, and 4 folders of blob files in place of 256.
+    TableSizes.choose(new TableSizes(6, 4));
     var seeds = new Seeds(Options.parse(List.of(arguments)));
     LogWatch.install(seeds.coverage, seeds.options.printsLog());
     // These two do things once in a JVM, which must not be a part of its first run.

@@ -2,7 +2,6 @@ package coffer.simulation;
 
 import ch.qos.logback.core.status.NopStatusListener;
 import coffer.node.backup.SimulatedBackupSocket;
-import coffer.node.peer.SimulatedPeerPort;
 import coffer.simulation.check.Coverage;
 import coffer.simulation.check.RareBranch;
 import coffer.simulation.cluster.CrashPoint;
@@ -19,7 +18,6 @@ import coffer.simulation.scheduler.RandomPatches;
 import coffer.simulation.scheduler.ThreadPatches;
 import coffer.simulation.standin.NodePatches;
 import coffer.simulation.standin.RatisPatches;
-import coffer.simulation.standin.ZonePatches;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
@@ -35,10 +33,8 @@ final class Simulation {
           RandomPatches.class,
           DiskPatches.class,
           FileSystemPatches.class,
-          SimulatedPeerPort.class,
           SimulatedBackupSocket.class,
           RatisPatches.class,
-          ZonePatches.class,
           NodePatches.class,
           SweptBlobs.class,
           LimitPatches.class,
@@ -68,6 +64,8 @@ final class Simulation {
             List.of(
                 "-Dcoffer.isal=false",
                 "-Dcoffer.boringssl=false",
+                "-Dcoffer.system-calls=false",
+                "-Dcoffer.warming-rounds=0",
                 "-Dlogback.statusListenerClass=" + NopStatusListener.class.getName(),
                 "-Dcoffer.repair.quiet.ms=15000",
                 "-Dpekko.scheduler.tick-duration=100ms"));

@@ -1,8 +1,8 @@
 package coffer.lab;
 
-import coffer.lab.agent.ClockAdvances;
-import coffer.lab.agent.NodeControl;
+import coffer.lab.cluster.ClockAdvances;
 import coffer.lab.cluster.LocalCluster;
+import coffer.lab.cluster.NodeControls;
 import coffer.lab.cluster.NodeId;
 import coffer.lab.cluster.Reason;
 import java.io.IOException;
@@ -66,9 +66,9 @@ final class LabClock {
     for (var node : nodes().stream().filter(controls::listens).toList()) {
       try {
         if (cluster.running(node)) {
-          controls.ask(node, NodeControl.FOLLOW_CLOCK, "");
+          controls.ask(node, NodeControls.FOLLOW_CLOCK, "");
         } else if (cluster.alive(node)) {
-          controls.tell(node, NodeControl.FOLLOW_CLOCK);
+          controls.tell(node, NodeControls.FOLLOW_CLOCK);
         }
       } catch (IOException failed) {
         if (cluster.alive(node)) {

@@ -35,8 +35,6 @@ public final class LocalLab implements Lab, AutoCloseable {
   private static final Duration HEALED_STEP = Duration.ofSeconds(2);
 
   private static final String[] NODE_OPTIONS = {
-    // For faults of disks and keys.
-    "-XX:+EnableDynamicAgentLoading",
     // Killed nodes would leave files.
     "-XX:-UsePerfData",
     // Nodes that start at the same time, and serve for minutes, have other work for the processor.

@@ -1,7 +1,7 @@
 package coffer.lab;
 
-import coffer.lab.agent.NodeControl;
 import coffer.lab.cluster.LocalCluster;
+import coffer.lab.cluster.NodeControls;
 import java.io.IOException;
 
 /** The return of a healthy cluster to what its configuration declares. */
@@ -10,10 +10,10 @@ record StoreReset(LocalCluster cluster) {
     var first = cluster.nodesByZone().nodes().getFirst();
     String buckets;
     try {
-      everywhere(NodeControl.END_RETENTION, "");
+      everywhere("end-retention", "");
       buckets = cluster.controls().ask(first, "delete", "");
     } finally {
-      everywhere(NodeControl.FOLLOW_CLOCK, "");
+      everywhere(NodeControls.FOLLOW_CLOCK, "");
     }
     everywhere("forget", buckets);
     cluster.controls().ask(first, "declare", "");

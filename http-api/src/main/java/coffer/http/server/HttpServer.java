@@ -42,36 +42,34 @@ public final class HttpServer {
   }
 
   /** A running server. */
-  public static final class Bound {
-    private final Acceptor acceptor;
-    private final ConnectionLayers connections;
-
-    private Bound(Acceptor acceptor, ConnectionLayers connections) {
-      this.acceptor = acceptor;
-      this.connections = connections;
-    }
-
-    public int port() {
-      return acceptor.port();
-    }
+  public interface Bound {
+    int port();
 
     /** Closes each connection after its next response, so that its client can go elsewhere. */
-    public void disableKeepAlive() {
-      connections.disableKeepAlive();
-    }
+    void disableKeepAlive();
 
     /**
      * Stops accepting connections, waits for requests in progress, and closes the remaining
      * connections at the deadline. Completes when all connections are closed.
      */
+    CompletionStage<Void> terminate(Duration hardDeadline);
+  }
+
+  private record BoundSocket(Acceptor acceptor, ConnectionLayers connections) implements Bound {
+    @Override
+    public int port() {
+      return acceptor.port();
+    }
+
+    @Override
+    public void disableKeepAlive() {
+      connections.disableKeepAlive();
+    }
+
+    @Override
     public CompletionStage<Void> terminate(Duration hardDeadline) {
       return acceptor.unbind().thenCompose(unbound -> connections.terminate(hardDeadline));
     }
-  }
-
-  /** The bytes that the servers of an actor system have received and sent. */
-  public static Traffic traffic(ClassicActorSystemProvider system) {
-    return LimitedHttp.of(system.classicSystem()).traffic();
   }
 
   /** Creates the admission control for the servers of an actor system. */
@@ -103,7 +101,7 @@ public final class HttpServer {
     try {
       var address = new InetSocketAddress(settings.host(), settings.port());
       return CompletableFuture.completedFuture(
-          new Bound(http.listen(address, wire, layers), layers));
+          new BoundSocket(http.listen(address, wire, layers), layers));
     } catch (IOException failed) {
       return CompletableFuture.failedFuture(failed);
     }

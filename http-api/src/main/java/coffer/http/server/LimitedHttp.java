@@ -39,7 +39,7 @@ final class LimitedHttp extends HttpExt {
 
   private final ReadBufferBudget memory = ReadBufferBudget.ofHeap();
   private final ConnectionRegistry connections;
-  private final Traffic traffic = new Traffic();
+  private final Traffic traffic;
   private final ActorSystem actors;
   private final SocketSelector selector;
 
@@ -47,6 +47,7 @@ final class LimitedHttp extends HttpExt {
     super(system.settings().config().getConfig("pekko.http"), system);
     this.connections = new ConnectionRegistry(ConnectionLimit.ofThisProcess());
     this.actors = system;
+    this.traffic = Traffic.of(system);
     var dispatchers = system.dispatchers();
     this.selector =
         SocketSelector.start(

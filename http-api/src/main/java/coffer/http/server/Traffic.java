@@ -1,17 +1,35 @@
 package coffer.http.server;
 
 import java.util.concurrent.atomic.LongAdder;
+import org.apache.pekko.actor.AbstractExtensionId;
+import org.apache.pekko.actor.ClassicActorSystemProvider;
+import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.actor.Extension;
+import org.apache.pekko.actor.ExtensionId;
 import org.apache.pekko.stream.TLSProtocol;
 
 /**
  * The number of bytes that a server has received and sent, with the heads of requests and answers
  * and without TLS.
  */
-public final class Traffic {
+public final class Traffic implements Extension {
+  private static final ExtensionId<Traffic> ID =
+      new AbstractExtensionId<>() {
+        @Override
+        public Traffic createExtension(ExtendedActorSystem system) {
+          return new Traffic();
+        }
+      };
+
   private final LongAdder received = new LongAdder();
   private final LongAdder sent = new LongAdder();
 
-  Traffic() {}
+  private Traffic() {}
+
+  /** The traffic of all servers of an actor system. */
+  public static Traffic of(ClassicActorSystemProvider system) {
+    return ID.get(system);
+  }
 
   /** Counts and returns what a connection has received. */
   TLSProtocol.SslTlsInbound receiving(TLSProtocol.SslTlsInbound inbound) {

@@ -9,6 +9,7 @@ import coffer.iam.binding.PrincipalBinding;
 import coffer.iam.directory.AccountDirectory;
 import coffer.iam.directory.AccountHost;
 import coffer.iam.directory.IamDirectory;
+import coffer.iam.operation.IamHosts;
 import coffer.iam.operation.IamService;
 import coffer.kms.key.RootKeySealer;
 import coffer.kms.ring.MemoryKeyRing;
@@ -59,7 +60,8 @@ public final class EmptyServices {
         UserPolicies::check,
         new SecureRandom(),
         clock,
-        "us-east-1");
+        "us-east-1",
+        IamHosts.NONE);
   }
 
   /** No targets, and no events for listeners. */

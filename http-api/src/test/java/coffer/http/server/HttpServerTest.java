@@ -374,7 +374,7 @@ class HttpServerTest {
   void shutdownWaitsForTheRestOfAShortBody() throws Exception {
     handler = request -> request.entity().bytes().run(system).thenApply(_ -> S3Response.empty(200));
     var begun = "PUT /b/k HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 2\r\n\r\na";
-    var traffic = HttpServer.traffic(system);
+    var traffic = Traffic.of(system);
     long expected = traffic.received() + begun.length();
     try (var client = new RawClient(server.port()).send(begun)) {
       while (traffic.received() < expected) {

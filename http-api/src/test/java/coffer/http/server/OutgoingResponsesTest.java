@@ -124,12 +124,12 @@ final class OutgoingResponsesTest {
   @ParameterizedTest
   @ValueSource(strings = {"whole", "streamed", "chunked"})
   void responseThatIsCutOffReportsOnlyWhatWasSent(String kind) throws Exception {
-    long before = HttpServer.traffic(SYSTEM).sent();
+    long before = Traffic.of(SYSTEM).sent();
     try (var _ = begin(kind, MUCH)) {
       assertNull(reported.poll(100, TimeUnit.MILLISECONDS));
     }
     assertTrue(reported.take() < MUCH / 2);
-    assertTrue(HttpServer.traffic(SYSTEM).sent() - before < MUCH / 2);
+    assertTrue(Traffic.of(SYSTEM).sent() - before < MUCH / 2);
   }
 
   @ParameterizedTest

@@ -83,9 +83,17 @@ public final class Metrics implements KmsCallListener {
   private final Map<String, OperationSeries> operations = new ConcurrentHashMap<>();
   private final Map<BucketKind, ByStatus> kinds = new EnumMap<>(BucketKind.class);
   private final RecentSessions sessions = new RecentSessions(System::nanoTime);
-  private volatile LatencyListener latencies = new LatencyListener() {};
+  private final LatencyListener latencies;
 
   public Metrics() {
+    this(new LatencyListener() {});
+  }
+
+  /**
+   * @param latencies is told of each request that {@link #timeRequest} gets
+   */
+  public Metrics(LatencyListener latencies) {
+    this.latencies = latencies;
     for (var kind : BucketKind.values()) {
       kinds.put(kind, new ByStatus(bucketRequests, label(kind)));
     }
@@ -151,11 +159,6 @@ public final class Metrics implements KmsCallListener {
       series = operations.computeIfAbsent(operation, OperationSeries::new);
     }
     series.add(status, duration);
-  }
-
-  /** Sets the listener for {@link #timeRequest}. */
-  public void timeWith(LatencyListener listener) {
-    latencies = listener;
   }
 
   /** Tells the listener of a completed request, in addition to {@link #countRequest}. */

@@ -11,7 +11,6 @@ import coffer.kms.ring.Stored;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 
 /**
  * The accounts of this node's configuration file and of the key ring. Reads are local and never
@@ -32,7 +31,6 @@ public final class AccountDirectory {
   private final String operator;
   private final Set<String> configured;
   private final AccountHost host;
-  private volatile Function<String, Optional<AccountUse>> use = account -> Optional.empty();
   private volatile Seen seen;
 
   /** The account that has a name. */
@@ -121,12 +119,7 @@ public final class AccountDirectory {
     return ring.read(NAMES + account.name()).map(row -> new Write(row.id(), row.version(), null));
   }
 
-  /** Names the source of what accounts hold, which must not block; empty stands for unknown. */
-  public void countUseWith(Function<String, Optional<AccountUse>> source) {
-    use = source;
-  }
-
   public Optional<AccountUse> use(String account) {
-    return use.apply(account);
+    return host.use(account);
   }
 }

@@ -1,5 +1,6 @@
 package coffer.iam.directory;
 
+import coffer.iam.record.AccountUse;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -26,4 +27,9 @@ public interface AccountHost {
    * certain that there is nothing.
    */
   CompletionStage<Optional<String>> anyProperty(String account);
+
+  /** What an account stores; empty where that is not known. Never blocks. */
+  default Optional<AccountUse> use(String account) {
+    return Optional.empty();
+  }
 }

@@ -40,9 +40,7 @@ public final class IamService {
   private final TenantDeletion deletion;
   private final Map<String, IamOperation> operations;
   private final Clock clock;
-  private volatile KeyImportHost keyImport = KeyImportHost.NONE;
-  private volatile EventTargetHost targets = EventTargetHost.NONE;
-  private volatile KeyDependentsHost dependents = KeyDependentsHost.NONE;
+  private final IamHosts hosts;
 
   /**
    * @param rootKey seals secret access keys
@@ -56,7 +54,9 @@ public final class IamService {
       Consumer<PolicyDocument> rules,
       SecureRandom random,
       Clock clock,
-      String region) {
+      String region,
+      IamHosts hosts) {
+    this.hosts = hosts;
     this.writes =
         new OptimisticWrites(ring::write, ATTEMPTS_MAX, System::nanoTime, IamService::error);
     var quota = new RingQuota(ring, why -> new IamException(Code.LimitExceeded, why));
@@ -79,7 +79,7 @@ public final class IamService {
     RoleOperations.add(table, of);
     GrantOperations.add(table, of);
     AccessKeyOperations.add(table, of);
-    table.add(KeyImport.operation(of, () -> keyImport));
+    table.add(KeyImport.operation(of, hosts.keyImport()));
     ManagedPolicyOperations.add(table, of);
     ProviderOperations.add(table, of);
     AccountOperations.add(table, of);
@@ -117,11 +117,11 @@ public final class IamService {
   public CompletionStage<Fields> perform(IamOperation operation, IamCall call) {
     if (operation.area() == IamOperation.Area.TARGETS) {
       authorize(operation, call);
-      return targets.perform(operation.name(), call);
+      return hosts.targets().perform(operation.name(), call);
     }
     if (operation.area() == IamOperation.Area.KEYS) {
       authorize(operation, call);
-      return dependents.list(call);
+      return hosts.dependents().list(call);
     }
     return operation.area() == IamOperation.Area.TENANTS && !operation.readOnly()
         ? changeAccount(operation, call)
@@ -175,21 +175,6 @@ public final class IamService {
               Code.ServiceUnavailable,
               "The request was delayed, and another has changed this object. Please try again.");
     };
-  }
-
-  /** Opens ImportAccessKey, which no account can call before. */
-  public void importKeysWith(KeyImportHost host) {
-    keyImport = host;
-  }
-
-  /** Opens the operations on webhooks and sites. */
-  public void manageTargetsWith(EventTargetHost host) {
-    targets = host;
-  }
-
-  /** Opens ListKeyDependents. */
-  public void findKeyDependentsWith(KeyDependentsHost host) {
-    dependents = host;
   }
 
   /** Whether an {@linkplain AccessKey#expiration expiration} has been reached. */

@@ -16,7 +16,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -33,21 +32,21 @@ final class KeyImport {
   private static final Pattern TEMPORARY = Pattern.compile("ASIA[A-Z0-9]{16}");
 
   private final IamEnvironment of;
-  private final Supplier<KeyImportHost> host;
+  private final KeyImportHost host;
 
-  private KeyImport(IamEnvironment of, Supplier<KeyImportHost> host) {
+  private KeyImport(IamEnvironment of, KeyImportHost host) {
     this.of = of;
     this.host = host;
   }
 
-  static IamOperation operation(IamEnvironment of, Supplier<KeyImportHost> host) {
+  static IamOperation operation(IamEnvironment of, KeyImportHost host) {
     var operation = new KeyImport(of, host);
     return new IamOperation(NAME, Area.ACCESS_KEYS, operation::target, operation::store);
   }
 
   /** Another account could find out which IDs exist, or take those that are about to move in. */
   private Target target(IamCall call) {
-    if (!call.account().equals(host.get().operator())) {
+    if (!call.account().equals(host.operator())) {
       throw new IamException(
           Code.AccessDenied,
           "User: %s is not authorized to import access keys: only the operator's account is."
@@ -65,7 +64,7 @@ final class KeyImport {
     var terms = terms(parameters);
     var name = IamEnvironment.name(Kind.USER, call);
     var old = of.directory().accessKey(id);
-    if (host.get().configured().test(id)
+    if (host.configured().test(id)
         || old.filter(key -> !isImportedFor(key.value(), call.account(), name)).isPresent()) {
       throw new IamException(
           Code.EntityAlreadyExists,

@@ -4,12 +4,14 @@ import coffer.kms.actor.OpenedKeys.Slot;
 import coffer.kms.envelope.ChecksumKey;
 import coffer.kms.envelope.DataKey;
 import coffer.kms.envelope.DataKeys;
+import coffer.kms.envelope.DataKeys.IssuedDataKey;
 import coffer.kms.envelope.KeyBinding;
 import coffer.kms.envelope.KeyWrap;
 import coffer.kms.envelope.SealedKey;
 import coffer.kms.envelope.TamperedException;
 import coffer.kms.key.KmsException;
 import coffer.kms.key.KmsException.Code;
+import coffer.kms.service.KmsLink;
 import coffer.kms.service.SealedKeys;
 import coffer.policy.Principal;
 import coffer.stage.RequestScope;
@@ -35,13 +37,15 @@ import org.apache.pekko.pattern.StatusReply;
  * seconds.
  */
 public final class KmsActorClient implements DataKeys {
-  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+  /** The time after which a caller gives up. */
+  public static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final ActorRef<KmsActor.Command> actor;
   private final ActorSystem<?> system;
   private final SealedKeys keys;
   private final OpenedKeys opened;
   private final Clock clock;
+  private final KmsLink link;
 
   /**
    * @param opened the actor's cache
@@ -51,7 +55,9 @@ public final class KmsActorClient implements DataKeys {
       ActorSystem<?> system,
       SealedKeys keys,
       OpenedKeys opened,
-      Clock clock) {
+      Clock clock,
+      KmsLink link) {
+    this.link = link;
     this.actor = actor;
     this.system = system;
     this.keys = keys;
@@ -136,22 +142,27 @@ public final class KmsActorClient implements DataKeys {
 
   private <T> CompletionStage<T> ask(Function<ActorRef<StatusReply<T>>, KmsActor.Command> command) {
     var scope = RequestScope.current();
-    return RequestScope.keep(
-        AskPattern.<KmsActor.Command, T>askWithStatus(
-                actor,
-                replyTo -> new KmsActor.ForRequest(scope, command.apply(replyTo)),
-                TIMEOUT,
-                system.scheduler())
-            // Otherwise the stages that callers chain would run on the actor's thread.
-            .thenApplyAsync(answer -> answer, system.executionContext())
-            .exceptionallyCompose(failure -> CompletableFuture.failedFuture(refusal(failure))));
+    var answered =
+        RequestScope.keep(
+            AskPattern.<KmsActor.Command, T>askWithStatus(
+                    actor,
+                    replyTo -> new KmsActor.ForRequest(scope, command.apply(replyTo)),
+                    TIMEOUT,
+                    system.scheduler())
+                // Otherwise the stages that callers chain would run on the actor's thread.
+                .thenApplyAsync(answer -> answer, system.executionContext())
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(refusal(failure))));
+    return link.deliver(answered);
   }
 
   private static Throwable refusal(Throwable failure) {
     var cause = StageFailure.cause(failure);
-    return cause instanceof TimeoutException
-        ? new KmsException(
-            Code.DependencyTimeoutException, "The key service did not answer in time.")
-        : cause;
+    return cause instanceof TimeoutException ? timedOut() : cause;
+  }
+
+  /** The failure of a caller that has waited for {@link #TIMEOUT}. */
+  public static KmsException timedOut() {
+    return new KmsException(
+        Code.DependencyTimeoutException, "The key service did not answer in time.");
   }
 }

@@ -80,6 +80,7 @@ import org.jspecify.annotations.Nullable;
 public final class KmsService {
   private final KmsEnvironment environment;
   private final KmsCallListener listener;
+  private final KmsLink link;
   private final AuditedAccess audited;
   private final Map<String, KmsOperation<?, ?>> operations;
 
@@ -95,10 +96,11 @@ public final class KmsService {
       Clock clock,
       String region,
       KmsCallListener listener) {
-    this(KmsEnvironment.of(ring, sealer, random, clock, region), listener);
+    this(KmsEnvironment.of(ring, sealer, random, clock, region), listener, KmsLink.DIRECT);
   }
 
-  public KmsService(KmsEnvironment environment, KmsCallListener listener) {
+  public KmsService(KmsEnvironment environment, KmsCallListener listener, KmsLink link) {
+    this.link = link;
     this.environment = environment;
     this.listener = listener;
     this.audited = new AuditedAccess(environment.access(), listener);
@@ -179,22 +181,24 @@ public final class KmsService {
   public <Q extends KmsRequest, R> CompletionStage<R> perform(
       KmsOperation<Q, R> operation, Q request, KmsCallContext call) {
     call.presentGrantTokens(request.grantTokens());
-    return StageFailure.attempt(() -> operation.perform(request, call))
-        .whenComplete(
-            (answer, failure) -> {
-              if (failure == null) {
-                environment.uses().used(operation.name(), call);
-              }
-              listener.onCall(
-                  new KmsCallListener.Call(
-                      operation.name(),
-                      call.principal(),
-                      call.keyArn(),
-                      call.viaService().isPresent(),
-                      errorCode(failure),
-                      request.auditParameters(),
-                      call.origin()));
-            });
+    var reported =
+        StageFailure.attempt(() -> operation.perform(request, call))
+            .whenComplete(
+                (answer, failure) -> {
+                  if (failure == null) {
+                    environment.uses().used(operation.name(), call);
+                  }
+                  listener.onCall(
+                      new KmsCallListener.Call(
+                          operation.name(),
+                          call.principal(),
+                          call.keyArn(),
+                          call.viaService().isPresent(),
+                          errorCode(failure),
+                          request.auditParameters(),
+                          call.origin()));
+                });
+    return link.deliver(reported);
   }
 
   /** The key checks that S3 needs. */

@@ -51,7 +51,8 @@ public final class IamFixture {
             policy -> {},
             new SecureRandom(),
             Clock.fixed(Instant.parse("2026-01-01T00:00:00Z"), ZoneOffset.UTC),
-            "us-east-1");
+            "us-east-1",
+            IamHosts.withoutS3(new KeyImportHost(ACCOUNT, "of-file"::equals)));
   }
 
   public Fields call(Principal caller, String name, String... parameters) {

@@ -31,7 +31,7 @@ final class KeyImportTest {
   private final IamFixture fixture = new IamFixture();
 
   KeyImportTest() {
-    fixture.iam.importKeysWith(new KeyImportHost(ACCOUNT, "of-file"::equals));
+
     fixture.createUser("ann");
   }
 

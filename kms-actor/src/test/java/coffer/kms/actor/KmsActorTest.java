@@ -17,6 +17,7 @@ import coffer.kms.key.Tag;
 import coffer.kms.operation.CreateAlias;
 import coffer.kms.operation.KmsFixture;
 import coffer.kms.operation.TagResource;
+import coffer.kms.service.KmsLink;
 import coffer.policy.Principal;
 import java.time.Duration;
 import java.util.Arrays;
@@ -54,7 +55,8 @@ final class KmsActorTest {
   }
 
   private DataKeys beside(ActorRef<KmsActor.Command> actor) {
-    return new KmsActorClient(actor, system, kms.service.sealedKeys(), opened, kms.clock);
+    return new KmsActorClient(
+        actor, system, kms.service.sealedKeys(), opened, kms.clock, KmsLink.DIRECT);
   }
 
   @Test

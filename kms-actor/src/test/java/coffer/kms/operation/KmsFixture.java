@@ -13,6 +13,7 @@ import coffer.kms.key.KmsException;
 import coffer.kms.key.RootKeySealer;
 import coffer.kms.ring.MemoryKeyRing;
 import coffer.kms.rootkey.RootKey;
+import coffer.kms.service.KmsLink;
 import coffer.kms.service.KmsService;
 import coffer.kms.service.MovableClock;
 import coffer.leniency.Strictness;
@@ -59,7 +60,8 @@ public final class KmsFixture {
                   new PrincipalBinding(ring),
                   () -> allReadSalts)
               .with(arns -> holds.find(arns)),
-          heard::add);
+          heard::add,
+          KmsLink.DIRECT);
 
   /** The mode of later calls. */
   public Strictness strictness = Strictness.LENIENT;

@@ -11,7 +11,6 @@ import coffer.node.cluster.status.HealthCondition;
 import coffer.node.cluster.status.StatusPage;
 import coffer.node.config.DriveFolders;
 import coffer.node.config.NodeConfiguration;
-import coffer.node.config.OffsetClock;
 import coffer.node.config.OptionNumber;
 import coffer.node.config.StartException;
 import coffer.node.config.UserPath;
@@ -20,6 +19,7 @@ import coffer.node.start.ClusterFolder;
 import coffer.stage.Reason;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -138,7 +138,7 @@ final class ClusterCommand {
       long start = System.nanoTime();
       Consumer<String> progress =
           step -> System.err.printf("coffer: %3d s  %s%n", secondsSince(start), step);
-      var commands = new ClusterFolder(System.getenv(), OffsetClock.system());
+      var commands = new ClusterFolder(System.getenv(), Clock.systemUTC());
       cluster.up(commands, Strictness.of(strict), progress);
       var first = URI.create(cluster.urls().getFirst());
       var faults =

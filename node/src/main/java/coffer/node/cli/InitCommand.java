@@ -2,10 +2,10 @@ package coffer.node.cli;
 
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
-import coffer.node.config.OffsetClock;
 import coffer.node.config.RememberedStore;
 import coffer.node.config.StartException;
 import coffer.node.start.ClusterFolder;
+import java.time.Clock;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -30,8 +30,7 @@ final class InitCommand implements Runnable {
     var configuration = remembered.configuration();
     var token =
         remembered.open(
-            () -> ClusterFolder.init(configuration, OffsetClock.system()),
-            _ -> configuration.data());
+            () -> ClusterFolder.init(configuration, Clock.systemUTC()), _ -> configuration.data());
     System.out.println("cluster " + token.clusterId());
     System.out.println("token " + token.token());
   }

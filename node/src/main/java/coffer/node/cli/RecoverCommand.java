@@ -7,6 +7,7 @@ import coffer.node.cluster.recover.Recovery;
 import coffer.node.config.DataFolder;
 import coffer.node.config.Quantities;
 import coffer.node.config.StartException;
+import coffer.node.peer.PeerNetwork;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -49,7 +50,7 @@ final class RecoverCommand implements Runnable, Operator {
     var patience = wait == null ? WAIT : Quantities.duration("--wait", wait);
     var settings = folder.settings();
     if (DataFolder.exists(settings.data()) && DataFolder.inUse(settings.data())) {
-      Recovery.run(settings, patience, this);
+      Recovery.run(settings, PeerNetwork.SOCKETS, patience, this);
       return;
     }
     Recovery.ofStopped(folder.configured(), patience, this);

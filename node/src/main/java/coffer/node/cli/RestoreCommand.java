@@ -8,7 +8,6 @@ import coffer.node.cli.folder.FolderRestore;
 import coffer.node.cli.option.LocalOnly;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
-import coffer.node.config.OffsetClock;
 import coffer.node.config.RememberedStore;
 import coffer.node.config.StartException;
 import coffer.node.config.UserPath;
@@ -17,6 +16,7 @@ import coffer.node.runtime.Count;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -123,7 +123,7 @@ final class RestoreCommand implements Runnable {
       if (request.isPresent()) {
         var result =
             BucketRestore.run(
-                home, named, chosen, request.get(), OffsetClock.system(), RestoreCommand::tell);
+                home, named, chosen, request.get(), Clock.systemUTC(), RestoreCommand::tell);
         BucketRestoreOptions.summary(chosen, request.get(), result).forEach(RestoreCommand::tell);
         tellRedundancy(result.incomplete());
         requireComplete(result.leftOut(), result.refused());
@@ -191,7 +191,7 @@ final class RestoreCommand implements Runnable {
   private Restore.Result restore(Path folder, BackupPlace named, String chosen) throws IOException {
     if (Restore.isServed(folder)) {
       return Restore.run(
-          folder, named, chosen, skipDamaged, OffsetClock.system(), RestoreCommand::tell);
+          folder, named, chosen, skipDamaged, Clock.systemUTC(), RestoreCommand::tell);
     }
     return FolderRestore.run(
         this::settings,
@@ -200,7 +200,7 @@ final class RestoreCommand implements Runnable {
         named,
         chosen,
         skipDamaged,
-        OffsetClock.system(),
+        Clock.systemUTC(),
         RestoreCommand::tell);
   }
 

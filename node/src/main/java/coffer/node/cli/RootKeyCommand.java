@@ -9,12 +9,12 @@ import coffer.node.cluster.rotation.KeyReplacement;
 import coffer.node.cluster.rotation.KeyStatus;
 import coffer.node.cluster.rotation.PassphraseChange;
 import coffer.node.config.NodeConfiguration;
-import coffer.node.config.OffsetClock;
 import coffer.node.config.StartException;
 import coffer.node.folder.host.HostSecrets;
 import coffer.node.folder.mirror.StoppedMirrors;
 import coffer.node.folder.mirror.StoppedMirrors.Change;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +64,7 @@ final class RootKeyCommand {
               new KeyCopyPlace(folder.configured()),
               System.out,
               text -> remarks.println("coffer: " + text))
-          .to(file, OffsetClock.system().instant());
+          .to(file, Clock.systemUTC().instant());
     }
   }
 
@@ -144,7 +144,7 @@ final class RootKeyCommand {
                       locked -> new HostSecrets(folder.configured(), locked),
                       Optional.ofNullable(newKey),
                       Optional.ofNullable(newPassphrase),
-                      OffsetClock.system(),
+                      Clock.systemUTC(),
                       RootKeyCommand::tell)
                   .run());
     }

@@ -7,14 +7,15 @@ import coffer.node.cluster.local.LocalCluster;
 import coffer.node.config.MirrorPaths;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.NodeOptions;
-import coffer.node.config.OffsetClock;
 import coffer.node.config.RememberedStore;
 import coffer.node.config.RootCredentials;
 import coffer.node.start.EndpointHosts;
 import coffer.node.start.Node;
 import coffer.node.start.NodeSupervisor;
+import coffer.node.start.Platform;
 import coffer.policy.Loopback;
 import java.io.Console;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,13 +32,20 @@ public final class ServeCommand implements Runnable {
   private static final boolean OUTPUT_KEPT = Boolean.getBoolean("coffer.output-kept");
 
   @Mixin private NodeOptions options;
+  private final Platform platform;
 
   ServeCommand() {
     this(new NodeOptions());
   }
 
   private ServeCommand(NodeOptions options) {
+    this(options, Platform.ofMachine(Clock.systemUTC()));
+  }
+
+  /** For a node that is given other parts than its machine's, as that of a lab is. */
+  public ServeCommand(NodeOptions options, Platform platform) {
     this.options = options;
+    this.platform = platform;
   }
 
   /**
@@ -57,7 +65,7 @@ public final class ServeCommand implements Runnable {
     System.out.println("coffer: zone " + settings.zone());
     System.out.println("coffer: data in " + settings.data());
     var systemd = SystemdNotifier.ofThisProcess();
-    var running = new NodeSupervisor(settings, OffsetClock.system());
+    var running = new NodeSupervisor(settings, platform, NodeSupervisor.Exit.HALT);
     var started = remembered.open(() -> start(running, systemd), with -> with.node().folder());
     BoundedWaitOutput.wrapStandardError();
     var drain = settings.endpoint().drain().total();

@@ -2,11 +2,11 @@ package coffer.node.cli;
 
 import coffer.node.cli.option.FolderOptions;
 import coffer.node.cli.option.LocalOnly;
-import coffer.node.config.OffsetClock;
 import coffer.node.config.Quantities;
 import coffer.node.config.StartException;
 import coffer.node.peer.route.WireJson;
 import coffer.node.start.ClusterFolder;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -47,8 +47,7 @@ final class TokenCommand implements Runnable {
   @Override
   public void run() {
     var validity = validity();
-    var token =
-        ClusterFolder.token(folder.settingsWithKey(), validity, OffsetClock.system()).token();
+    var token = ClusterFolder.token(folder.settingsWithKey(), validity, Clock.systemUTC()).token();
     System.out.println(json ? WireJson.text(Map.of("token", token)) : token);
   }
 }

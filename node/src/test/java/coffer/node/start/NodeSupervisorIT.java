@@ -35,7 +35,10 @@ final class NodeSupervisorIT {
   void aNodeOnAnyFreePortKeepsItsPort() throws IOException {
     var options = NodeOptions.parse("--data", folder.toString(), "--port", "0");
     try (var supervisor =
-        new NodeSupervisor(NodeConfiguration.of(options, Map.of()), Clock.systemUTC())) {
+        new NodeSupervisor(
+            NodeConfiguration.of(options, Map.of()),
+            Platform.ofMachine(Clock.systemUTC()),
+            (_, _) -> {})) {
       int port = supervisor.start().port();
       supervisor.startAgain();
       try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
@@ -54,13 +57,12 @@ final class NodeSupervisorIT {
     first.close();
 
     Folders.delete(data);
-    var second = first.startAgain(settings, () -> false).node();
+    var second = first.startAgain(settings).node();
     second.close();
     assertEquals(added.resolve("mirror"), second.folder());
 
     Folders.delete(added);
-    var refused =
-        assertThrows(StartException.class, () -> second.startAgain(settings, () -> false));
+    var refused = assertThrows(StartException.class, () -> second.startAgain(settings));
     assertTrue(refused.getMessage().contains("no longer has store"), refused.getMessage());
     assertFalse(Files.exists(data) || Files.exists(added));
   }
@@ -78,7 +80,9 @@ final class NodeSupervisorIT {
     var returned = new CompletableFuture<Boolean>();
     try (var supervisor =
         new NodeSupervisor(
-            NodeConfiguration.of(options, Map.of()), clock.withZone(ZoneOffset.UTC))) {
+            NodeConfiguration.of(options, Map.of()),
+            Platform.ofMachine(clock.withZone(ZoneOffset.UTC)),
+            (_, _) -> {})) {
       supervisor.start();
       duringStop.put(
           Thread.currentThread(),

@@ -19,12 +19,12 @@ import coffer.simulation.scheduler.Scheduler;
 import coffer.simulation.scheduler.SimulatedProcess;
 import coffer.simulation.standin.ClientPort;
 import coffer.simulation.standin.RatisPatches;
+import coffer.simulation.standin.SimulatedPlatform;
 import coffer.stage.Reason;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.file.Files;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -134,7 +135,8 @@ public final class SimulatedNode {
 
   private void serve(SimulatedProcess process) {
     try {
-      var supervisor = new NodeSupervisor(configuration(), Clock.systemUTC(), this::exitFenced);
+      var supervisor =
+          new NodeSupervisor(configuration(), SimulatedPlatform.ofCurrentProcess(), this::exit);
       process.put(NodeSupervisor.class, supervisor);
       supervisor.start();
       id = process.get(IndexNode.class).view().self().nodeId();
@@ -146,10 +148,12 @@ public final class SimulatedNode {
     }
   }
 
-  private void exitFenced(String reason) {
-    LOG.info("the node ends because it is fenced");
-    lastRefusal = reason;
-    enabled = false;
+  private void exit(NodeSupervisor.Cause cause, String reason) {
+    if (cause == NodeSupervisor.Cause.FENCED) {
+      LOG.info("the node ends because it is fenced");
+      lastRefusal = reason;
+      enabled = false;
+    }
     Runtime.getRuntime().halt(1);
   }
 

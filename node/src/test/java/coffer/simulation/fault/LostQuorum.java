@@ -4,6 +4,7 @@ import coffer.node.cluster.recover.Operator;
 import coffer.node.cluster.recover.Recovery;
 import coffer.node.index.IndexNode;
 import coffer.node.index.log.LogPeer;
+import coffer.node.peer.PeerNetwork;
 import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.runtime.Folders;
 import coffer.simulation.check.Objections;
@@ -93,7 +94,11 @@ final class LostQuorum implements Operator {
   private SimulatedNode recover(SimulatedNode survivor) {
     return survivor.run(
         _ -> {
-          Recovery.run(survivor.configuration(), WAIT, this);
+          Recovery.run(
+              survivor.configuration(),
+              SimulatedProcess.current().get(PeerNetwork.class),
+              WAIT,
+              this);
           return survivor;
         });
   }

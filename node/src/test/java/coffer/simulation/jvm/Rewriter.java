@@ -53,14 +53,14 @@ final class Rewriter {
     var type = FORMAT.parse(original);
     var name = type.thisClass().asInternalName();
     var sites = sitesByClass.getOrDefault(name, List.of());
-    var constants = SmallerTables.in(type);
-    if (sites.isEmpty() && constants.isEmpty() && !needsRedirects(name, type)) {
+
+    if (sites.isEmpty() && !needsRedirects(name, type)) {
       return original;
     }
     ClassTransform methods =
         (builder, element) -> {
           if (element instanceof MethodModel method && method.code().isPresent()) {
-            rewrite(builder, name, method, sites, SmallerTables.replacing(constants));
+            rewrite(builder, name, method, sites);
           } else {
             builder.with(element);
           }
@@ -102,12 +102,8 @@ final class Rewriter {
   }
 
   private static void rewrite(
-      ClassBuilder builder,
-      String owner,
-      MethodModel method,
-      List<Site> sites,
-      CodeTransform first) {
-    var transform = first.andThen((code, element) -> redirectCall(owner, code, element));
+      ClassBuilder builder, String owner, MethodModel method, List<Site> sites) {
+    CodeTransform transform = (code, element) -> redirectCall(owner, code, element);
     var withStatics = transform.andThen(Rewriter::redirectStatic);
     if (!method.methodName().equalsString(ConstantDescs.CLASS_INIT_NAME)) {
       transform = withStatics;

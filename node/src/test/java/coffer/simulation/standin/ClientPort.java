@@ -1,14 +1,17 @@
 package coffer.simulation.standin;
 
+import coffer.http.server.HttpServer;
 import coffer.simulation.scheduler.SimulatedProcess;
 import coffer.stage.StageFailure;
 import java.io.EOFException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /** A node's port for clients, without HTTP. Each request runs on a thread of the node's process. */
-public final class ClientPort {
+public final class ClientPort implements HttpServer.Bound {
   private final SimulatedProcess process;
   private final List<CompletableFuture<?>> inProgress = new ArrayList<>();
   private boolean open = true;
@@ -42,6 +45,20 @@ public final class ClientPort {
 
   public boolean isOpen() {
     return open;
+  }
+
+  @Override
+  public int port() {
+    return 9000;
+  }
+
+  @Override
+  public void disableKeepAlive() {}
+
+  @Override
+  public CompletionStage<Void> terminate(Duration hardDeadline) {
+    close();
+    return CompletableFuture.completedStage(null);
   }
 
   void close() {

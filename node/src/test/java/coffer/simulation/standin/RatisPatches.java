@@ -1,14 +1,9 @@
 package coffer.simulation.standin;
 
-import coffer.node.peer.PeerGate;
-import coffer.node.peer.tls.NodeTls;
 import coffer.simulation.jvm.After;
-import coffer.simulation.jvm.Before;
 import coffer.simulation.jvm.Internals;
 import coffer.simulation.jvm.Replace;
-import coffer.simulation.machine.Host;
 import coffer.simulation.scheduler.SimulatedProcess;
-import java.net.URI;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -28,11 +23,6 @@ public final class RatisPatches {
 
   private RatisPatches() {}
 
-  @Before("coffer.node.peer.RevocableTls#ofMembers")
-  static void identify(NodeTls tls, PeerGate gate) {
-    SimulatedProcess.current().put(RaftIdentity.class, new RaftIdentity(tls.name().node(), gate));
-  }
-
   @Replace("org.apache.ratis.grpc.server.GrpcServerProtocolClient#buildChannel")
   static GrpcChannel channel(Object client, RaftPeer peer) {
     return new GrpcChannel(peer.getAddress());
@@ -44,13 +34,6 @@ public final class RatisPatches {
         Internals.call(
             Internals.method(builder.getClass(), "newGrpcServerProtocolService", 0), builder);
     return new GrpcServer(service.bindService(), Internals.get(builder, "serverPort"));
-  }
-
-  @Replace("coffer.node.index.log.raft.PausedLeader#listens")
-  static boolean listens(String hostAndPort) {
-    var address = URI.create("//" + hostAndPort);
-    var network = Host.current().network();
-    return network.accepts(network.route(address.getHost(), address.getPort()));
   }
 
   /** A short run writes few entries, so logs must be short for replicas to fall behind them. */

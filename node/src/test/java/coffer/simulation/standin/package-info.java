@@ -1,6 +1,6 @@
 /**
  * What replaces the parts of a node that own sockets or ask the real machine. The calls between
- * nodes are in {@link coffer.node.peer.SimulatedPeerPort}, which needs that package's classes.
+ * nodes are in {@link coffer.node.peer.SimulatedPeerNetwork}, which needs that package's classes.
  */
 @NullMarked
 package coffer.simulation.standin;

@@ -1,6 +1,6 @@
 package coffer.lab.cluster;
 
-import coffer.lab.agent.AgentJar;
+import coffer.lab.cluster.ClusterUnderTest.Credentials;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -62,7 +62,7 @@ public final class LocalCluster implements ClusterUnderTest {
   private final NodeNetwork network;
   private final NodeDrives drives;
   private final NodeProcesses processes;
-  private final Path agent;
+
   private final NodeClocks clocks;
   private final NodeVersions versions;
   private final NodeCommands commands;
@@ -75,16 +75,15 @@ public final class LocalCluster implements ClusterUnderTest {
   private LocalCluster(
       Settings settings,
       NodeNetwork network,
-      Path agent,
       List<String> options,
       Optional<List<String>> zonesOfLab) {
     this.controls = zonesOfLab.map(_ -> new NodeControls(settings.folder().resolve("controls")));
     this.settings = settings;
-    this.agent = agent;
+
     this.network = network;
     this.processes =
         new NodeProcesses(settings.environment(), new ProcessList(settings.folder()), network);
-    this.clocks = new NodeClocks(settings.folder().resolve("clocks"), agent);
+    this.clocks = new NodeClocks(settings.folder().resolve("clocks"));
     this.versions = new NodeVersions(settings.product(), settings.before());
     this.drives = new NodeDrives(settings.topology(), settings.folder());
     this.commands =
@@ -121,8 +120,8 @@ public final class LocalCluster implements ClusterUnderTest {
       Settings settings, List<String> options, Optional<List<String>> zonesOfLab)
       throws IOException, InterruptedException {
     Files.createDirectories(settings.folder());
-    var agent = AgentJar.write(settings.folder());
-    var cluster = new LocalCluster(settings, network(settings), agent, options, zonesOfLab);
+
+    var cluster = new LocalCluster(settings, network(settings), options, zonesOfLab);
     Runtime.getRuntime().addShutdownHook(cluster.removal);
     try {
       cluster.startAll();
@@ -181,12 +180,12 @@ public final class LocalCluster implements ClusterUnderTest {
     if (controls.isPresent()) {
       jvm.add(controls.get().prepare(node));
     }
-    var command = clocks.following(node, versions.of(node));
+    var command = clocks.following(node, versions.toServe(node));
     var words = network.inside(node, command.words(jvm, arguments));
     processes.launch(node, words, log(node));
   }
 
-  /** Returns the way to the agents in the nodes, which only the cluster of a lab has. */
+  /** Returns the way to the control ports of the nodes, which only the cluster of a lab has. */
   public NodeControls controls() {
     return controls.orElseThrow();
   }
@@ -248,18 +247,9 @@ public final class LocalCluster implements ClusterUnderTest {
     return settings.folder().resolve("logs").resolve(node.name() + ".log");
   }
 
-  /** Shifts the node's clock, if its build supports that. */
+  /** Shifts the node's clock, unless it still runs the earlier version. */
   public void setClock(NodeId node, Duration offset) throws IOException {
     clocks.set(node, offset);
-  }
-
-  /**
-   * Loads the lab's agent into a running node, or calls it again if it has it.
-   *
-   * @throws IOException if the node does not take it
-   */
-  public void load(NodeId node, String options) throws IOException {
-    NodeAttachment.load(processes.of(node).pid(), agent, options);
   }
 
   /** Kills the node with SIGKILL. */

@@ -1,6 +1,5 @@
 package coffer.lab.cluster;
 
-import coffer.lab.agent.NodeStart;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,21 +14,14 @@ final class NodeClocks {
   private static final long READ_WITHIN_NS = TimeUnit.MILLISECONDS.toNanos(60);
 
   private final Path folder;
-  private final Path agent;
 
-  /**
-   * @param agent the jar with {@link NodeStart}
-   */
-  NodeClocks(Path folder, Path agent) {
+  NodeClocks(Path folder) {
     this.folder = folder;
-    this.agent = agent;
   }
 
   /** Returns the command with the node's clock following its file. */
   ProductCommand following(NodeId node, ProductCommand product) {
-    return product
-        .with("-D" + NodeStart.CLOCK + "=" + file(node))
-        .startedBy(NodeStart.class.getName(), agent);
+    return product.with("-Dcoffer.clock.offset-file=" + file(node));
   }
 
   /** Sets a node's offset, and waits until the node has read it. */

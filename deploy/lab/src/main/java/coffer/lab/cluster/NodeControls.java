@@ -1,6 +1,5 @@
 package coffer.lab.cluster;
 
-import coffer.lab.agent.NodeControl;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -8,8 +7,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The way to the {@link NodeControl} of each node, by the files in a folder. */
+/**
+ * The way to the control port of each node, by the files in a folder. The node's side is the
+ * package {@code coffer.node.lab}.
+ */
 public final class NodeControls {
+  /** The step that has a node read the advances of the clock again, and lets retention count. */
+  public static final String FOLLOW_CLOCK = "follow-clock";
+
+  private static final String DONE = "done ";
   private static final int CONNECT_MS = 5000;
   private static final int ANSWER_MS = 150_000;
   private static final int ANSWER_BYTES_MAX = 16 << 20;
@@ -24,12 +30,12 @@ public final class NodeControls {
   String prepare(NodeId node) throws IOException {
     Files.createDirectories(folder);
     Files.deleteIfExists(file(node));
-    return "-D" + NodeControl.FILE + "=" + file(node);
+    return "-Dcoffer.lab.control-file=" + file(node);
   }
 
   /** Returns the file from which all nodes read the advances of the clock. */
   public Path advances() {
-    return folder.resolve(NodeControl.ADVANCES);
+    return folder.resolve("advances");
   }
 
   /** Whether the node's process has come far enough to take requests. */
@@ -47,10 +53,10 @@ public final class NodeControls {
       send(socket, node, step, argument);
       var bytes = socket.getInputStream().readNBytes(ANSWER_BYTES_MAX);
       var answer = new String(bytes, StandardCharsets.UTF_8);
-      if (!answer.startsWith(NodeControl.DONE)) {
+      if (!answer.startsWith(DONE)) {
         throw new IOException(node + ": " + (answer.isEmpty() ? "it has ended" : answer));
       }
-      return answer.substring(NodeControl.DONE.length());
+      return answer.substring(DONE.length());
     }
   }
 

@@ -118,7 +118,7 @@ final class NodeProcesses implements AutoCloseable {
     processes.values().forEach(NodeProcess::requestStop);
   }
 
-  /** Kills all processes, and removes what they leave. */
+  /** Kills all processes. */
   @Override
   public void close() {
     synchronized (this) {
@@ -130,11 +130,6 @@ final class NodeProcesses implements AutoCloseable {
       } catch (InterruptedException interrupted) {
         Thread.currentThread().interrupt();
       }
-    }
-    try {
-      list.removeTraces();
-    } catch (IOException left) {
-      System.out.println("cannot clean up after killed nodes: " + Reason.of(left));
     }
   }
 }

@@ -6,6 +6,9 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** The version that each node uses at its next start. */
 public final class NodeVersions {
+  /** The main class of a node that takes faults. The earlier version runs with its usual one. */
+  private static final String LAB_NODE = "coffer.node.lab.LabNode";
+
   private final ProductCommand current;
   private final Optional<ProductCommand> before;
   private final Set<NodeId> upgraded = ConcurrentHashMap.newKeySet();
@@ -20,6 +23,11 @@ public final class NodeVersions {
 
   ProductCommand of(NodeId node) {
     return upgraded.contains(node) ? current : before.orElse(current);
+  }
+
+  /** The command that runs the node itself. */
+  ProductCommand toServe(NodeId node) {
+    return upgraded.contains(node) || before.isEmpty() ? current.withMain(LAB_NODE) : before.get();
   }
 
   /** Whether the new version is selected for all nodes. */

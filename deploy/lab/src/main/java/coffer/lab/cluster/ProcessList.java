@@ -37,16 +37,6 @@ public record ProcessList(Path folder) {
     return lines().stream().findFirst().flatMap(ProcessList::running);
   }
 
-  /** Deletes what the JVM leaves of killed processes into which an agent was loaded. */
-  public void removeTraces() throws IOException {
-    for (var line : lines()) {
-      var identity = ProcessIdentity.parse(line);
-      if (identity.isPresent() && ProcessIdentity.of(identity.get().pid()).isEmpty()) {
-        Files.deleteIfExists(Path.of("/tmp/.java_pid" + identity.get().pid()));
-      }
-    }
-  }
-
   private List<String> lines() throws IOException {
     return exists() ? Files.readAllLines(file()) : List.of();
   }

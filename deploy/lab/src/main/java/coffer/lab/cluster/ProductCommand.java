@@ -163,24 +163,6 @@ public record ProductCommand(Path java, String classPath, String main, List<Stri
     return new ProductCommand(java, classPath, other, options);
   }
 
-  /** Returns the command with another main class, from a jar that the product lacks. */
-  ProductCommand startedBy(String other, Path jar) {
-    return new ProductCommand(java, classPath + ":" + fromOwnFolder(jar), other, options);
-  }
-
-  /**
-   * Returns a path that begins in the product's folder. The ahead-of-time cache of an installation
-   * that was moved or unpacked is valid only if all of the class path does.
-   */
-  private Path fromOwnFolder(Path jar) {
-    var own = Path.of(classPath.split(":", -1)[0]).toAbsolutePath().resolveSibling("");
-    try {
-      return own.resolve(own.toRealPath().relativize(jar.toRealPath()));
-    } catch (IOException missing) {
-      return jar;
-    }
-  }
-
   /** Returns the command line for the given JVM options and arguments. */
   public List<String> words(List<String> jvm, List<String> arguments) {
     var words = new ArrayList<String>();

@@ -125,7 +125,6 @@ final class LabFolder {
     await(() -> list.first().isEmpty());
     list.running().forEach(ProcessHandle::destroyForcibly);
     await(() -> list.running().isEmpty());
-    list.removeTraces();
   }
 
   private interface Ended {

@@ -251,7 +251,7 @@ public final class FaultInjector implements AutoCloseable {
       return;
     }
     try {
-      cluster.load(node, text);
+      cluster.controls().ask(node, "conditions", text);
     } catch (IOException failed) {
       if (keeper.responds(node)) {
         throw failed;

@@ -1,13 +1,12 @@
 package coffer.lab.fault;
 
-import coffer.lab.agent.DriveHooks;
-import coffer.lab.agent.NodeHooks;
-import coffer.lab.agent.TargetHooks;
+import coffer.lab.cluster.LabJson;
 import coffer.lab.cluster.NodeId;
 import coffer.lab.cluster.NodeNetwork.Undo;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,7 +41,7 @@ final class NodeConditions {
   /** Sets the conditions of a running node. */
   interface NodeSetter {
     /**
-     * @param text for {@link NodeHooks}
+     * @param text all its conditions, in JSON
      */
     void set(NodeId node, String text) throws IOException;
   }
@@ -87,38 +86,46 @@ final class NodeConditions {
     }
   }
 
-  /** Returns the conditions of a node, for {@link NodeHooks}. */
-  String text(NodeId node) {
+  /** The conditions of a node as it takes them. Delays of the same thing add up. */
+  private String text(NodeId node) throws IOException {
     long flush = 0;
     long keys = 0;
     boolean full = false;
     boolean down = false;
-    var named = new StringBuilder();
+    var slow = new HashMap<String, Long>();
+    var hung = new ArrayList<String>();
+    var filled = new ArrayList<String>();
+    var unreachable = new ArrayList<String>();
     for (var condition : conditions.getOrDefault(node, List.of())) {
       switch (condition) {
         case Condition.FlushDelay(var millis) -> flush += millis;
         case Condition.KeysDelay(var millis) -> keys += millis;
         case Condition.DiskFull() -> full = true;
         case Condition.DriveSlow(var folder, var millis) ->
-            named.append(DriveHooks.setting(DriveHooks.SLOW + millis, folder));
-        case Condition.DriveHung(var folder) ->
-            named.append(DriveHooks.setting(DriveHooks.HUNG, folder));
-        case Condition.DriveFull(var folder) ->
-            named.append(DriveHooks.setting(DriveHooks.FULL, folder));
+            slow.merge(folder.toString(), millis, Long::sum);
+        case Condition.DriveHung(var folder) -> hung.add(folder.toString());
+        case Condition.DriveFull(var folder) -> filled.add(folder.toString());
         case Condition.KeysDown() -> down = true;
-        case Condition.Unreachable(var target) -> named.append(TargetHooks.setting(target));
+        case Condition.Unreachable(var target) -> unreachable.add(target);
       }
     }
-    return "%s=%d,%s=%b,%s=%d,%s=%b"
-            .formatted(
-                NodeHooks.FLUSH_MS,
-                flush,
-                NodeHooks.DISK_FULL,
-                full,
-                NodeHooks.KEYS_MS,
-                keys,
-                NodeHooks.KEYS_DOWN,
-                down)
-        + named;
+    return LabJson.MAPPER.writeValueAsString(
+        Map.of(
+            "flushMillis",
+            flush,
+            "diskFull",
+            full,
+            "slowDrives",
+            slow,
+            "hungDrives",
+            hung,
+            "fullDrives",
+            filled,
+            "keysMillis",
+            keys,
+            "keysDown",
+            down,
+            "unreachable",
+            unreachable));
   }
 }

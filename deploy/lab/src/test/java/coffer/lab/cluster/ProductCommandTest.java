@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -39,17 +38,6 @@ final class ProductCommandTest {
     var options = ProductCommand.launcherOptions(older);
     assertTrue(ProductCommand.launcherOptions(CHECKOUT).containsAll(options), options::toString);
     assertTrue(options.contains("--add-opens"), options::toString);
-  }
-
-  @Test
-  void furtherJarIsNamedFromTheProductsFolder(@TempDir Path folder) throws IOException {
-    var installed = Files.createDirectories(folder.resolve("opt/coffer-1/node"));
-    var linked = Files.createSymbolicLink(folder.resolve("coffer"), installed);
-    var jar = Files.createFile(folder.resolve("agent.jar"));
-    var product = new ProductCommand(Path.of("java"), linked + "/node.jar", "Main", List.of());
-    var named = Path.of(product.startedBy("Start", jar).classPath().split(":", -1)[1]);
-    assertTrue(named.startsWith(linked), named::toString);
-    assertTrue(Files.isSameFile(jar, named));
   }
 
   @Test

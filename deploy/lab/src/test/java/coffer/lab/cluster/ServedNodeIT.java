@@ -2,13 +2,8 @@ package coffer.lab.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import coffer.lab.agent.AgentJar;
-import coffer.lab.agent.ClockAdvances;
-import coffer.lab.agent.NodeControl;
-import coffer.lab.agent.NodeHooks;
 import coffer.lab.cluster.ClusterUnderTest.Credentials;
 import java.io.IOException;
 import java.net.URI;
@@ -40,15 +35,15 @@ final class ServedNodeIT {
   private static final String READY = "coffer ready ";
 
   @TempDir private static Path folder;
-  private static Path agent;
+
   private static NodeProcess node;
   private static URI endpoint;
 
   /** Starts a node as its users do, with all that a lab would tell one of its own. */
   @BeforeAll
   static void serve() throws IOException, InterruptedException {
-    agent = AgentJar.write(folder);
-    var clocks = new NodeClocks(folder.resolve("clocks"), agent);
+
+    var clocks = new NodeClocks(folder.resolve("clocks"));
     clocks.set(NODE, Duration.ofHours(1));
     var nothing =
         new ProductCommand(Path.of("java"), "", "", ProductCommand.addedOptions(System.getenv()));
@@ -56,7 +51,7 @@ final class ServedNodeIT {
     options += " " + new NodeControls(folder.resolve("controls")).prepare(NODE);
     ClockAdvances.NONE
         .with(Duration.ofDays(365), Instant.EPOCH)
-        .write(folder.resolve("controls").resolve(NodeControl.ADVANCES));
+        .write(folder.resolve("controls").resolve("advances"));
     var log = folder.resolve("log");
     node =
         NodeProcess.launch(
@@ -134,13 +129,5 @@ final class ServedNodeIT {
     int at = listed.indexOf("<CreationDate>") + "<CreationDate>".length();
     var created = Instant.parse(listed.substring(at, listed.indexOf('<', at)));
     assertFalse(created.isAfter(Instant.now()), listed);
-  }
-
-  @Test
-  void refusesTheAgentOfTheLab() throws IOException {
-    assertThrows(
-        IOException.class,
-        () -> NodeAttachment.load(node.pid(), agent, NodeHooks.DISK_FULL + "=true"));
-    requireWhole();
   }
 }

@@ -4,11 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import coffer.outbound.Call;
 import coffer.outbound.OutboundClient;
+import coffer.outbound.TargetNetwork;
 import coffer.store.event.Entry;
 import coffer.store.event.EventMessage;
 import coffer.store.event.TargetSecrets;
 import coffer.store.event.Webhook;
 import coffer.trust.Authorities;
+import java.net.ConnectException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -36,10 +38,12 @@ final class WebhookClient implements AutoCloseable {
       Optional<Signature> signature) {}
 
   private final TargetSecrets secrets;
+  private final TargetNetwork network;
   private final InstantSource clock;
   private @Nullable Prepared prepared;
 
-  WebhookClient(TargetSecrets secrets, InstantSource clock) {
+  WebhookClient(TargetSecrets secrets, TargetNetwork network, InstantSource clock) {
+    this.network = network;
     this.secrets = secrets;
     this.clock = clock;
   }
@@ -47,8 +51,9 @@ final class WebhookClient implements AutoCloseable {
   /** Posts an event once. Unless the status is 2xx, the stage fails; see {@link PostException}. */
   CompletionStage<Void> post(Webhook webhook, Entry entry) {
     try {
+      network.requireReachable(webhook.id());
       return request(webhook, prepared(webhook), entry);
-    } catch (RuntimeException failure) {
+    } catch (ConnectException | RuntimeException failure) {
       return CompletableFuture.failedFuture(failure);
     }
   }

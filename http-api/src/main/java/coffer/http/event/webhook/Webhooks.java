@@ -2,6 +2,7 @@ package coffer.http.event.webhook;
 
 import coffer.http.event.webhook.DeliveryCounts.Totals;
 import coffer.metrics.Metrics;
+import coffer.outbound.TargetNetwork;
 import coffer.store.event.Entry;
 import coffer.store.event.Event;
 import coffer.store.event.EventType;
@@ -29,6 +30,7 @@ public final class Webhooks implements AutoCloseable {
   private final Outboxes outboxes;
   private final BooleanSupplier paused;
   private final TargetSecrets secrets;
+  private final TargetNetwork network;
   private final TargetFailures failures;
   private final InstantSource clock;
   private final Map<String, Courier> couriers = new ConcurrentHashMap<>();
@@ -45,6 +47,7 @@ public final class Webhooks implements AutoCloseable {
       Outboxes outboxes,
       BooleanSupplier paused,
       TargetSecrets secrets,
+      TargetNetwork network,
       TargetFailures failures,
       InstantSource clock,
       CrashCounts crashes,
@@ -55,6 +58,7 @@ public final class Webhooks implements AutoCloseable {
     this.outboxes = outboxes;
     this.paused = paused;
     this.secrets = secrets;
+    this.network = network;
     this.failures = failures;
     this.clock = clock;
     registration = outboxes.onAdded(this::entriesAdded);
@@ -79,7 +83,14 @@ public final class Webhooks implements AutoCloseable {
   private Courier start(String id) {
     var counts = new DeliveryCounts(reason -> failures.failed(id, reason));
     return new Courier(
-        id, targets, outboxes, paused, new WebhookClient(secrets, clock), counts, crashes, workers);
+        id,
+        targets,
+        outboxes,
+        paused,
+        new WebhookClient(secrets, network, clock),
+        counts,
+        crashes,
+        workers);
   }
 
   /** Posts a test event from this node, past the outbox; see {@link PostException}. */
@@ -95,7 +106,7 @@ public final class Webhooks implements AutoCloseable {
             Optional.empty(),
             Optional.empty(),
             new Origin("", "", "", requestId));
-    var client = new WebhookClient(secrets, clock);
+    var client = new WebhookClient(secrets, network, clock);
     // Below all sequences of outboxes, so that no consumer takes a real event for its duplicate.
     var entry = new Entry(now.toEpochMilli(), event);
     return CompletableFuture.supplyAsync(

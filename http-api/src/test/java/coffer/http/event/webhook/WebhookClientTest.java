@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.kms.rootkey.RootKey;
+import coffer.outbound.TargetNetwork;
 import coffer.store.event.Bound;
 import coffer.store.event.Entry;
 import coffer.store.event.EventMessage;
@@ -30,7 +31,8 @@ final class WebhookClientTest {
 
   private final TargetSecrets secrets = new TargetSecrets(RootKey.copyOf(new byte[32]));
   private final WebhookClient client =
-      new WebhookClient(secrets, InstantSource.fixed(Instant.ofEpochSecond(1000)));
+      new WebhookClient(
+          secrets, TargetNetwork.OPEN, InstantSource.fixed(Instant.ofEpochSecond(1000)));
   private final ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
   private String request = "";
 

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.iam.directory.IamDirectory;
 import coffer.iam.operation.Fields;
 import coffer.iam.operation.IamCall;
+import coffer.iam.operation.IamHosts;
 import coffer.iam.operation.IamParameters;
 import coffer.iam.operation.IamService;
 import coffer.iam.operation.KeyImportHost;
@@ -43,7 +44,8 @@ final class ReplicatedIdentitiesTest {
           policy -> {},
           new SecureRandom(),
           clock,
-          "us-east-1");
+          "us-east-1",
+          IamHosts.withoutS3(new KeyImportHost(ACCOUNT, _ -> false)));
   private final KeyUses uses = new KeyUses(ring, iam.directory(), clock, "us-east-1");
   private final ReplicatedIdentities identities =
       new ReplicatedIdentities(new ConfiguredIdentities(List.of()), iam, uses);
@@ -124,7 +126,7 @@ final class ReplicatedIdentitiesTest {
 
   @Test
   void cachedKeyAndItsSessionEndAtTheExpiration() {
-    iam.importKeysWith(new KeyImportHost(ACCOUNT, id -> false));
+
     var user = call("CreateUser", "UserName", "ann");
     call(
         "ImportAccessKey",

@@ -14,6 +14,7 @@ import coffer.node.index.row.RowKeys;
 import coffer.node.peer.level.ClusterLevel;
 import coffer.node.peer.level.FeatureLevel;
 import coffer.node.peer.level.Levels;
+import coffer.node.runtime.DiskAccess;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,11 +110,11 @@ final class BoundRows {
    *
    * @throws DamagedLogException also when the log holds entries that this node did not write
    */
-  StandaloneLogs openAlone(Path raft, Map<String, IndexRows> rows) {
+  StandaloneLogs openAlone(Path raft, Map<String, IndexRows> rows, DiskAccess disks) {
     key.ifPresent(
         known -> rows.forEach((group, of) -> of.chain(entryCipher(group), known.allBound())));
     try {
-      var logs = StandaloneLogs.open(raft, rows);
+      var logs = StandaloneLogs.open(raft, rows, disks);
       rows.values().forEach(IndexRows::replayed);
       return logs;
     } catch (ForgedRowException forged) {

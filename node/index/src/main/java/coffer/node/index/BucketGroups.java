@@ -32,10 +32,10 @@ final class BucketGroups {
    * @param zone this node's
    * @param members empty for a standalone node, whose zone has every directory bucket
    */
-  BucketGroups(String zone, Optional<ReplicatedMembers> members) {
+  BucketGroups(String zone, Optional<ReplicatedMembers> members, boolean allowsSingleNodeZones) {
     this.zone = zone;
     this.members = members;
-    this.singleNodeZones = new SingleNodeZones(members);
+    this.singleNodeZones = new SingleNodeZones(members, allowsSingleNodeZones);
   }
 
   SingleNodeZones singleNodeZones() {

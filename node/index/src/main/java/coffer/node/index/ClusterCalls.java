@@ -28,6 +28,7 @@ import coffer.node.peer.level.Sighting;
 import coffer.node.peer.placement.ChosenGroup.Phase;
 import coffer.node.peer.placement.GroupDirectory;
 import coffer.node.peer.placement.PlacedBlob;
+import coffer.node.runtime.DiskAccess;
 import coffer.worker.Workers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -101,7 +102,7 @@ final class ClusterCalls {
   }
 
   /** Opens the logs of the groups, by Raft. */
-  ReplicatedLogs openLogs(Path folder, Set<String> names, ChosenReplica objects) {
+  ReplicatedLogs openLogs(Path folder, Set<String> names, ChosenReplica objects, DiskAccess disks) {
     var groups = new LinkedHashMap<String, LogGroup>();
     for (var group : names) {
       boolean founder =
@@ -113,7 +114,7 @@ final class ClusterCalls {
       groups.put(
           group, transfers.logGroup(group, founder, this::termOf).behind(histories.gate(group)));
     }
-    var logs = RatisServer.start(folder, groups, settings.transport(), workers.group());
+    var logs = RatisServer.start(folder, groups, settings.transport(), disks, workers.group());
     try {
       objects.opened();
     } catch (IOException failed) {

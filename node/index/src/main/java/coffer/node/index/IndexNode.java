@@ -20,7 +20,7 @@ import coffer.node.index.history.GroupHistories;
 import coffer.node.index.layout.ReplicatedView;
 import coffer.node.index.log.DamagedLogException;
 import coffer.node.index.log.LogApplier;
-import coffer.node.index.log.PeerTransport;
+import coffer.node.index.log.RaftTransport;
 import coffer.node.index.log.ReplicatedLog;
 import coffer.node.index.log.ReplicatedLogs;
 import coffer.node.index.row.RowKeys;
@@ -49,7 +49,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
@@ -71,7 +70,7 @@ public final class IndexNode implements AutoCloseable {
    * @param keptLogBytes limit of the log that a group keeps for replicas that catch up
    */
   public record Cluster(
-      PeerTransport transport,
+      RaftTransport transport,
       PeerCalls calls,
       Member self,
       AddressBook addresses,
@@ -108,8 +107,8 @@ public final class IndexNode implements AutoCloseable {
   private final BoundRows bound;
   private final CountedBuckets usages;
   private final ReplicatedView view;
-  private volatile boolean readOnly;
-  private volatile Predicate<String> canElect = _ -> true;
+  private final boolean readOnly;
+  private final Electorates electorates = new Electorates();
   private boolean closed;
 
   @GuardedBy("this")
@@ -123,10 +122,11 @@ public final class IndexNode implements AutoCloseable {
       Optional<ClusterCalls> cluster,
       ReplicatedKeyRing keyRing,
       BucketGroups buckets,
-      Room room,
+      IndexSetup setup,
       BoundRows bound,
       ReplicatedView view,
       Workers workers) {
+    var room = setup.room();
     this.workers = workers.group();
     this.view = view;
     this.bound = bound;
@@ -146,6 +146,7 @@ public final class IndexNode implements AutoCloseable {
     view.attach(calls);
     groups.forEach(
         (name, group) -> {
+          group.limitBucketsPerAccount(setup.rules().bucketsPerAccount());
           if (cluster.isPresent() && !name.equals(REGION)) {
             group.refreshKeysWith(() -> RowCatchUp.of(keyRing, calls));
           }
@@ -160,7 +161,7 @@ public final class IndexNode implements AutoCloseable {
         rows,
         cluster.map(ClusterCalls::replica).orElse(""),
         room,
-        group -> canElect.test(group),
+        electorates::canElect,
         this.workers);
     this.workers.every(
         BlobCollector.PAUSE,
@@ -170,6 +171,9 @@ public final class IndexNode implements AutoCloseable {
         new CountedBuckets(
             rows, () -> !buckets.elsewhere(rows.keySet()).contains(GroupDirectory.OBJECTS));
     usages.start(room.forChanges(), workers);
+    var refusal = setup.rules().readOnlyBecause();
+    readOnly = refusal.isPresent();
+    refusal.ifPresent(reason -> groups.values().forEach(group -> group.refuseWrites(reason)));
   }
 
   /**
@@ -183,14 +187,8 @@ public final class IndexNode implements AutoCloseable {
   public static IndexNode start(ActorSystem<?> system, Path dataDirectory, String zone) {
     return start(
         system,
-        dataDirectory,
-        "standalone",
-        zone,
-        RowCache.CAPACITY,
+        IndexSetup.plain(dataDirectory, zone, IndexSetup.Rules.USUAL),
         Optional.empty(),
-        Optional.empty(),
-        IndexClocks.SYSTEM,
-        Room.ENOUGH,
         new Workers());
   }
 
@@ -198,24 +196,15 @@ public final class IndexNode implements AutoCloseable {
    * Opens the index and replays the log entries that a crash took from the rows. A standalone node
    * accepts writes when this returns; in a cluster that may take until a quorum is up.
    *
-   * @param cacheBytes limit of the row cache
-   * @param binding keys that authenticate rows; empty where they are not authenticated
    * @param cluster empty for a standalone node, which then opens no port
    */
   public static IndexNode start(
-      ActorSystem<?> system,
-      Path dataDirectory,
-      String nodeId,
-      String zone,
-      long cacheBytes,
-      Optional<BindingKey> binding,
-      Optional<Cluster> cluster,
-      IndexClocks clocks,
-      Room room,
-      Workers workers) {
+      ActorSystem<?> system, IndexSetup setup, Optional<Cluster> cluster, Workers workers) {
+    var dataDirectory = setup.folder();
+    var zone = setup.zone();
     var opened = new LinkedHashMap<String, IndexRows>();
-    var cache = new RowCache(cacheBytes);
-    var bound = new BoundRows(binding);
+    var cache = new RowCache(setup.cacheBytes());
+    var bound = new BoundRows(setup.binding());
     try {
       var objects = new ChosenReplica(dataDirectory, GroupDirectory.OBJECTS);
       objects.discardIfDismissed();
@@ -235,11 +224,11 @@ public final class IndexNode implements AutoCloseable {
       var view =
           others
               .map(ClusterCalls::view)
-              .orElseGet(() -> ReplicatedView.alone(nodeId, zone, regionRows));
+              .orElseGet(() -> ReplicatedView.alone(setup.nodeId(), zone, regionRows));
       var logs =
           others.isPresent()
-              ? others.get().openLogs(raft, opened.keySet(), objects)
-              : bound.openAlone(raft, opened);
+              ? others.get().openLogs(raft, opened.keySet(), objects, setup.disks())
+              : bound.openAlone(raft, opened, setup.disks());
       var groups = new LinkedHashMap<String, IndexGroup>();
       opened.forEach(
           (group, rows) ->
@@ -250,14 +239,16 @@ public final class IndexNode implements AutoCloseable {
                       group.equals(BucketGroups.ofZone(zone)) ? "zone" : group,
                       rows,
                       logs.replicatedLog(group),
-                      clocks.dates(),
-                      clocks.trusted(),
-                      room.forChanges(),
+                      setup.clocks().dates(),
+                      setup.clocks().trusted(),
+                      setup.room().forChanges(),
                       cluster.isEmpty(),
                       new KeyStates(keyRing))));
-      var buckets = new BucketGroups(zone, others.map(ClusterCalls::members));
+      var buckets =
+          new BucketGroups(
+              zone, others.map(ClusterCalls::members), setup.rules().singleNodeZones());
       return new IndexNode(
-          logs, cache, opened, groups, others, keyRing, buckets, room, bound, view, workers);
+          logs, cache, opened, groups, others, keyRing, buckets, setup, bound, view, workers);
     } catch (RuntimeException e) {
       opened.values().forEach(IndexRows::close);
       cache.close();
@@ -356,11 +347,6 @@ public final class IndexNode implements AutoCloseable {
     return usages;
   }
 
-  /** Sets how many buckets an account can have in each group. */
-  public void limitBucketsPerAccount(int buckets) {
-    groups.values().forEach(group -> group.limitBucketsPerAccount(buckets));
-  }
-
   /** The use of the quotas of memory: of the key ring, and of the buckets of each group. */
   public Map<String, AccountShare.Use> memoryQuotas() {
     var all = new LinkedHashMap<String, AccountShare.Use>();
@@ -385,13 +371,7 @@ public final class IndexNode implements AutoCloseable {
     return groups.values().stream().allMatch(IndexGroup::writable);
   }
 
-  /** Makes a standalone node's index fail all later writes with this sentence. */
-  public void refuseWrites(String reason) {
-    readOnly = true;
-    groups.values().forEach(group -> group.refuseWrites(reason));
-  }
-
-  /** Whether {@link #refuseWrites} was called. */
+  /** Whether it refuses all writes, as its setup has asked. */
   public boolean isReadOnly() {
     return readOnly;
   }
@@ -415,12 +395,9 @@ public final class IndexNode implements AutoCloseable {
     return cluster.map(others -> others.members().groups()).orElseGet(() -> view.map().directory());
   }
 
-  /**
-   * Sets the test of whether a group has enough voters with room for an election. It must not
-   * block.
-   */
-  public void judgeElectionsBy(Predicate<String> test) {
-    canElect = test;
+  /** Which groups could elect another leader. */
+  public Electorates electorates() {
+    return electorates;
   }
 
   /** The groups on chosen nodes, also those that are not ready yet. Never blocks. */

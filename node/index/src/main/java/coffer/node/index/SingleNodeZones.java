@@ -14,18 +14,15 @@ import java.util.Optional;
  */
 public final class SingleNodeZones {
   private final Optional<? extends Members> members;
-  private volatile boolean allowed;
+  private final boolean allowed;
 
   /**
    * @param members empty for a standalone node, whose operator expects no second node
+   * @param allowed the setting {@code single-node-zones}
    */
-  SingleNodeZones(Optional<? extends Members> members) {
+  SingleNodeZones(Optional<? extends Members> members, boolean allowed) {
     this.members = members;
-  }
-
-  /** Applies the setting {@code single-node-zones}. */
-  public void allow(boolean setting) {
-    allowed = setting;
+    this.allowed = allowed;
   }
 
   /** Returns why a bucket of this name must not be created; empty if it may. */

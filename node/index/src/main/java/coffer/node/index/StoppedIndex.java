@@ -16,6 +16,7 @@ import coffer.node.index.salvage.GroupKeys;
 import coffer.node.index.salvage.GroupRecovery;
 import coffer.node.peer.Member;
 import coffer.node.peer.placement.GroupDirectory;
+import coffer.node.runtime.DiskAccess;
 import coffer.stage.Reason;
 import coffer.store.bucket.BucketNames;
 import java.io.IOException;
@@ -174,7 +175,7 @@ public final class StoppedIndex {
         folders.forEach(
             (group, folder) -> opened.put(group, new IndexRows(folder, cache, bound.guard(group))));
         if (standalone && !opened.isEmpty()) {
-          bound.openAlone(raft, opened).close();
+          bound.openAlone(raft, opened, DiskAccess.DIRECT).close();
         }
         opened.values().forEach(this::bindAll);
       } finally {

@@ -22,6 +22,7 @@ import coffer.store.bucket.BucketKind;
 import coffer.store.bucket.BucketUsage;
 import coffer.store.object.Objects;
 import coffer.store.object.WriteCondition;
+import coffer.worker.Workers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,8 +80,9 @@ final class IndexNodeTest {
 
   @Test
   void limitOfBucketsRefusesOnlyNewOnesAndTheirMemoryIsShown() {
-    try (var node = start(folder)) {
-      node.limitBucketsPerAccount(1);
+    var setup =
+        IndexSetup.plain(folder, "zone1-az1", new IndexSetup.Rules(1, false, Optional.empty()));
+    try (var node = IndexNode.start(system, setup, Optional.empty(), new Workers())) {
       get(node.index().createBucket(GENERAL));
 
       assertTrue(get(node.index().createBucket(GENERAL)).isPresent());

@@ -48,7 +48,7 @@ public final class MemoryIndex {
                           }
                         }),
             Map.of(),
-            new BucketGroups("zone1-az1", Optional.empty()));
+            new BucketGroups("zone1-az1", Optional.empty(), false));
     return (ObjectIndex)
         Proxy.newProxyInstance(
             ObjectIndex.class.getClassLoader(),

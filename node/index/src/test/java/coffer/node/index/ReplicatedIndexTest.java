@@ -78,7 +78,8 @@ final class ReplicatedIndexTest {
         new BucketGroups(
             "zone1-az1",
             Optional.of(
-                new ReplicatedMembers(SELF, rows, new AddressBook(List.of()), new ClusterLevel())));
+                new ReplicatedMembers(SELF, rows, new AddressBook(List.of()), new ClusterLevel())),
+            false);
     return new ReplicatedIndex(calls, Map.of(), groups);
   }
 
@@ -114,7 +115,7 @@ final class ReplicatedIndexTest {
                 ? CompletableFuture.failedFuture(new StoreException(Failure.UNAVAILABLE))
                 : buckets();
     var members = new ReplicatedMembers(SELF, rows, new AddressBook(List.of()), new ClusterLevel());
-    var groups = new BucketGroups("zone1-az1", Optional.of(members));
+    var groups = new BucketGroups("zone1-az1", Optional.of(members), false);
     assertThrows(CompletionException.class, () -> get(BucketLists.all(calls, groups, "", 3)));
   }
 

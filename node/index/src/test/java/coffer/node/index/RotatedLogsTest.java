@@ -8,6 +8,7 @@ import coffer.node.index.log.standalone.StoppedLog;
 import coffer.node.index.row.ForgedRowException;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.node.runtime.DiskAccess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -55,7 +56,8 @@ final class RotatedLogsTest {
   @ValueSource(strings = {"region", "zone/" + ZONE})
   void entriesMoveToTheNewKeyEvenIfTheRowsAreLost(String group) throws IOException {
     try (var rows = new IndexRows(elsewhere);
-        var logs = under("old").openAlone(data.resolve("raft"), Map.of(group, rows))) {
+        var logs =
+            under("old").openAlone(data.resolve("raft"), Map.of(group, rows), DiskAccess.DIRECT)) {
       var log = logs.replicatedLog(group);
       var entry = rows.entry(new RowChanges().delete(RowKeys.bucket("gone")));
       log.propose(log.leadership().term(), entry).toCompletableFuture().join();

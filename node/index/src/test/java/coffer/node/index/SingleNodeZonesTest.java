@@ -35,7 +35,7 @@ final class SingleNodeZonesTest {
 
   @Test
   void standaloneNodeTakesDirectoryBuckets() {
-    var standalone = new SingleNodeZones(Optional.empty());
+    var standalone = new SingleNodeZones(Optional.empty(), false);
     assertEquals(Optional.empty(), standalone.refusal("cache--zone1-az1--x-s3"));
   }
 

@@ -80,7 +80,8 @@ public final class TwoGroups implements IndexCalls {
 
   /** The same over other calls. */
   public static ObjectIndex gateway(IndexCalls calls) {
-    return new ReplicatedIndex(calls, Map.of(), new BucketGroups("zone1-az1", Optional.empty()));
+    return new ReplicatedIndex(
+        calls, Map.of(), new BucketGroups("zone1-az1", Optional.empty(), false));
   }
 
   @Override

@@ -30,6 +30,12 @@ public enum FolderSocket {
     this.name = name;
   }
 
+  /** The way in which a node opens these sockets. A real one uses {@link FolderSocket#listen}. */
+  @FunctionalInterface
+  public interface Binder {
+    ServerSocketChannel listen(FolderSocket socket, Path data) throws IOException;
+  }
+
   /** A use of the socket's path. */
   @FunctionalInterface
   interface Use<T> {

@@ -46,11 +46,12 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
 
   private record Address(String nodeId, String host, int port) {}
 
+  private final PeerNetwork network;
   private final NodeTls tls;
   private final ConcurrentHashMap<Address, PeerLink> links = new ConcurrentHashMap<>();
   private final AwakeTime awake = new AwakeTime(System::nanoTime, TICK);
   private final Worker ticks;
-  private volatile PeerGate gate = PeerGate.OPEN;
+  private final PeerGate gate;
 
   /**
    * Virtual threads would queue behind those that encrypt chunks. The pools limit their number, and
@@ -66,18 +67,18 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
           Thread.ofPlatform().daemon().name("peer-status-call").factory());
 
   /** For a command, which lists no workers. */
-  public HttpPeerCalls(NodeTls tls) {
-    this(tls, new Workers());
+  public HttpPeerCalls(PeerNetwork network, NodeTls tls) {
+    this(network, tls, PeerGate.OPEN, new Workers());
   }
 
-  public HttpPeerCalls(NodeTls tls, Workers workers) {
+  /**
+   * @param gate decides which calls are sent
+   */
+  public HttpPeerCalls(PeerNetwork network, NodeTls tls, PeerGate gate, Workers workers) {
+    this.network = network;
+    this.gate = gate;
     this.tls = tls;
     ticks = workers.every(TICK, "watching the connections to other nodes", this::tick);
-  }
-
-  /** Sends only the calls that the gate admits from now on. */
-  public void guard(PeerGate gate) {
-    this.gate = gate;
   }
 
   @Override
@@ -181,7 +182,7 @@ public final class HttpPeerCalls implements PeerCalls, AutoCloseable {
   }
 
   private PeerLink link(Member to) {
-    return links.computeIfAbsent(address(to), _ -> new PeerLink(to)).wanted();
+    return links.computeIfAbsent(address(to), _ -> new PeerLink(to, network)).wanted();
   }
 
   private PeerExchange exchange(PeerLink link, PeerTraffic traffic, Duration timeout) {

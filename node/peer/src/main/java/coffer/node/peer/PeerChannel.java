@@ -35,6 +35,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -54,8 +56,10 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
   interface Calls {
     /**
      * @param caller the node that the certificate names; empty without a certificate
+     * @param crowded whether the port has too many connections to keep all idle ones open
      */
-    CallAdmission admit(HttpRequest head, Optional<NodeName> caller, InetAddress from);
+    CallAdmission admit(
+        HttpRequest head, Optional<NodeName> caller, InetAddress from, boolean crowded);
 
     /** Whether the node would still be admitted to this path. */
     boolean mayCall(NodeName caller, String path);
@@ -76,9 +80,6 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
       }
       return stage.whenComplete((_, _) -> release(traffic, body.length));
     }
-
-    /** The loops to which a connection moves after such a call; empty if it stays. */
-    Optional<EventLoopGroup> loopsFor(PeerTraffic traffic);
   }
 
   private enum State {
@@ -91,6 +92,8 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
   }
 
   private final Calls calls;
+  private final Function<PeerTraffic, Optional<EventLoopGroup>> loopsFor;
+  private final BooleanSupplier crowded;
   private final Supplier<Optional<NodeName>> peer;
   private final long waitNanosMax;
 
@@ -119,8 +122,17 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
   /**
    * @param peer the node that the certificate names, available after the handshake
    * @param waitMax limit of every wait, enforced to within a sixth of it
+   * @param loopsFor those to which a connection moves after such a call; empty if it stays
+   * @param crowded whether the port has too many connections to keep all idle ones open
    */
-  PeerChannel(Calls calls, Supplier<Optional<NodeName>> peer, Duration waitMax) {
+  PeerChannel(
+      Calls calls,
+      Function<PeerTraffic, Optional<EventLoopGroup>> loopsFor,
+      BooleanSupplier crowded,
+      Supplier<Optional<NodeName>> peer,
+      Duration waitMax) {
+    this.loopsFor = loopsFor;
+    this.crowded = crowded;
     this.calls = calls;
     this.peer = peer;
     this.waitNanosMax = waitMax.toNanos();
@@ -213,7 +225,7 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
       caller = known;
     }
     var from = ((InetSocketAddress) context.channel().remoteAddress()).getAddress();
-    var decided = calls.admit(head, known, from);
+    var decided = calls.admit(head, known, from, crowded.getAsBoolean());
     if (decided instanceof Accepted taken) {
       if (length < 0 || length > taken.bytesMax()) {
         return new Turned(PeerRefusal.TOO_LARGE, "", false);
@@ -309,7 +321,7 @@ final class PeerChannel extends SimpleChannelInboundHandler<HttpObject> {
     var written = context.writeAndFlush(answer);
     over(written);
     if (!moved && state == State.IDLE && written.isSuccess()) {
-      calls.loopsFor(traffic).ifPresent(loops -> move(context, loops));
+      loopsFor.apply(traffic).ifPresent(loops -> move(context, loops));
     }
     return written;
   }

@@ -31,10 +31,16 @@ final class PeerChannelInitializer extends ChannelInitializer<SocketChannel> {
   private final NodeTls tls;
   private final ChannelGroup open;
   private final PeerChannel.Calls calls;
+  private final ServerThreads threads;
   private final Duration waitMax;
 
   PeerChannelInitializer(
-      NodeTls tls, ChannelGroup open, PeerChannel.Calls calls, Duration waitMax) {
+      NodeTls tls,
+      ChannelGroup open,
+      PeerChannel.Calls calls,
+      ServerThreads threads,
+      Duration waitMax) {
+    this.threads = threads;
     this.tls = tls;
     this.open = open;
     this.calls = calls;
@@ -58,6 +64,11 @@ final class PeerChannelInitializer extends ChannelInitializer<SocketChannel> {
                     .setMaxInitialLineLength(LINE_CHARS_MAX)
                     .setMaxHeaderSize(HEAD_CHARS_MAX)
                     .setMaxChunkSize(CONTENT_BYTES_MAX)),
-            new PeerChannel(calls, handshake::peer, waitMax));
+            new PeerChannel(
+                calls,
+                threads::reservedFor,
+                () -> open.size() > CONNECTIONS_KEPT_MAX,
+                handshake::peer,
+                waitMax));
   }
 }

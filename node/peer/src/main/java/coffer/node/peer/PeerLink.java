@@ -21,8 +21,7 @@ final class PeerLink {
 
   private final Member to;
   private final Liveness liveness = new Liveness();
-  private final List<PeerPool> pools =
-      Arrays.stream(PeerTraffic.values()).map(PeerPool::new).toList();
+  private final List<PeerPool> pools;
   private final Map<PeerTraffic, CallTimes> times =
       Stream.of(PeerTraffic.STATUS, PeerTraffic.INDEX, PeerTraffic.CHUNKS)
           .collect(
@@ -34,8 +33,9 @@ final class PeerLink {
 
   private Duration unswept = Duration.ZERO;
 
-  PeerLink(Member to) {
+  PeerLink(Member to, PeerNetwork network) {
     this.to = to;
+    pools = Arrays.stream(PeerTraffic.values()).map(kind -> new PeerPool(kind, network)).toList();
   }
 
   Member to() {

@@ -25,6 +25,7 @@ final class PeerPool {
   private static final long BYTES_MAX = 128L << 30;
 
   private final PeerTraffic traffic;
+  private final PeerNetwork network;
   private final ConcurrentLinkedDeque<PeerConnection> idle = new ConcurrentLinkedDeque<>();
   private final Semaphore places;
   private final AtomicInteger waiting = new AtomicInteger();
@@ -34,7 +35,8 @@ final class PeerPool {
   private int handshakes;
   private long unreached;
 
-  PeerPool(PeerTraffic traffic) {
+  PeerPool(PeerTraffic traffic, PeerNetwork network) {
+    this.network = network;
     this.traffic = traffic;
     places = new Semaphore(traffic.connectionsMax());
   }
@@ -78,7 +80,7 @@ final class PeerPool {
       }
     } while (!beginHandshake(deadline));
     try {
-      return new Taken(PeerConnection.unconnected(), false);
+      return new Taken(network.unconnected(), false);
     } catch (IOException noSocket) {
       handshakeEnded(false);
       throw noSocket;

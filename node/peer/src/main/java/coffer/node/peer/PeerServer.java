@@ -3,27 +3,14 @@ package coffer.node.peer;
 import coffer.node.peer.CallAdmission.Accepted;
 import coffer.node.peer.CallAdmission.Turned;
 import coffer.node.peer.PeerHandler.Answer;
-import coffer.node.peer.tls.NativeEngine;
 import coffer.node.peer.tls.NodeName;
 import coffer.node.peer.tls.NodeTls;
 import coffer.store.HeapShare;
-import io.netty.bootstrap.ServerBootstrap;
-import io.netty.channel.AdaptiveRecvByteBufAllocator;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelFactory;
-import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.ServerChannel;
-import io.netty.channel.group.ChannelGroup;
-import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,20 +25,16 @@ import java.util.concurrent.atomic.AtomicLong;
  * anyone.
  */
 public final class PeerServer implements AutoCloseable {
-  private static final Duration DRAIN = Duration.ofSeconds(2);
 
   /** Limit of the bodies of all current calls with chunks, and again of those of other calls. */
-  private static final long BODIES_BYTES_MAX =
+  static final long BODIES_BYTES_MAX =
       Math.clamp(HeapShare.PEER_CHUNKS.bytes(), PeerCalls.BODY_BYTES_MAX, 512L << 20);
-
-  /** Several TLS records at once, which is cheaper for long bodies. Each call may hold as much. */
-  private static final int READ_BYTES_MAX = Math.clamp(BODIES_BYTES_MAX / 256, 32 << 10, 256 << 10);
 
   /** Limit of the body of a call from a client without a certificate, in bytes. */
   private static final int STRANGER_BYTES_MAX = 4 * 1024;
 
   private final NodeTls tls;
-  private volatile PeerGate gate = PeerGate.OPEN;
+  private final PeerGate gate;
 
   private final Map<PeerPath, PeerHandler> handlers = new ConcurrentHashMap<>();
 
@@ -59,51 +42,30 @@ public final class PeerServer implements AutoCloseable {
   private final AtomicLong otherBodies = new AtomicLong();
   private final Map<String, AtomicLong> callsByNode = new ConcurrentHashMap<>();
   private final AtomicBoolean closed = new AtomicBoolean();
-  private final ServerThreads threads = new ServerThreads();
-  private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
-  private final Channel listening;
+  private final PeerNetwork.Listener listener;
 
-  private PeerServer(NodeTls tls, String host, int port, Duration waitMax) throws IOException {
+  private PeerServer(PeerNetwork network, NodeTls tls, PeerGate gate, String host, int port)
+      throws IOException {
     this.tls = tls;
-    var _ = NativeEngine.load();
+    this.gate = gate;
     handlers.put(
         PeerPath.PING, _ -> CompletableFuture.completedStage(new Answer.Whole(new byte[0])));
-    var bound =
-        new ServerBootstrap()
-            .group(threads.common())
-            .channelFactory((ChannelFactory<ServerChannel>) DetachableChannel.Listener::new)
-            .option(ChannelOption.SO_BACKLOG, PeerChannelInitializer.BACKLOG)
-            .option(ChannelOption.SO_REUSEADDR, true)
-            .childOption(ChannelOption.TCP_NODELAY, true)
-            .childOption(ChannelOption.ALLOCATOR, HeapBuffers.POOL)
-            .childOption(
-                ChannelOption.RCVBUF_ALLOCATOR,
-                new AdaptiveRecvByteBufAllocator(64, 2_048, READ_BYTES_MAX))
-            .childHandler(new PeerChannelInitializer(tls, connections, new Arriving(), waitMax))
-            .bind(host, port)
-            .awaitUninterruptibly();
-    if (!bound.isSuccess()) {
-      threads.close(Duration.ZERO);
-      throw new IOException(bound.cause());
-    }
-    this.listening = bound.channel();
+    listener = network.listen(tls, host, port, new Arriving());
   }
 
   /**
    * Starts listening. Calls are refused as {@link PeerRefusal#STARTING} until they are served.
    *
+   * @param gate decides whose calls are answered
    * @param port 0 for any free one
    */
-  public static PeerServer bind(NodeTls tls, String host, int port) throws IOException {
-    return bind(tls, host, port, PeerChannelInitializer.WAIT_MAX);
-  }
-
-  static PeerServer bind(NodeTls tls, String host, int port, Duration waitMax) throws IOException {
-    return new PeerServer(tls, host, port, waitMax);
+  public static PeerServer bind(
+      PeerNetwork network, NodeTls tls, PeerGate gate, String host, int port) throws IOException {
+    return new PeerServer(network, tls, gate, host, port);
   }
 
   public int port() {
-    return ((InetSocketAddress) listening.localAddress()).getPort();
+    return listener.port();
   }
 
   /** Answers the calls of a path from now on, in place of an earlier responder. */
@@ -115,11 +77,6 @@ public final class PeerServer implements AutoCloseable {
     responders.forEach(this::serve);
   }
 
-  /** Answers only the calls that the gate admits from now on. */
-  public void guard(PeerGate gate) {
-    this.gate = gate;
-  }
-
   /** Number of calls that have arrived from a node; while it grows, the node runs. */
   public long callsFrom(String nodeId) {
     var calls = callsByNode.get(nodeId);
@@ -128,7 +85,8 @@ public final class PeerServer implements AutoCloseable {
 
   private final class Arriving implements PeerChannel.Calls {
     @Override
-    public CallAdmission admit(HttpRequest head, Optional<NodeName> caller, InetAddress from) {
+    public CallAdmission admit(
+        HttpRequest head, Optional<NodeName> caller, InetAddress from, boolean crowded) {
       var target = head.uri();
       var path = PeerPath.of(target);
       if (path.isPresent() && path.get().access() == PeerPath.Access.ANYONE) {
@@ -150,7 +108,8 @@ public final class PeerServer implements AutoCloseable {
       }
       callsByNode.computeIfAbsent(node.node(), _ -> new AtomicLong()).incrementAndGet();
       return path.isPresent()
-          ? accept(path.get(), target, node, PeerCalls.BODY_BYTES_MAX, isKept(path.get()))
+          ? accept(
+              path.get(), target, node, PeerCalls.BODY_BYTES_MAX, !crowded || isUrgent(path.get()))
           : new Turned(PeerRefusal.UNKNOWN_PATH, "", true);
     }
 
@@ -174,10 +133,8 @@ public final class PeerServer implements AutoCloseable {
       return gate.admitsCallFrom(caller.node(), path);
     }
 
-    private boolean isKept(PeerPath path) {
-      return connections.size() <= PeerChannelInitializer.CONNECTIONS_KEPT_MAX
-          || path.traffic() == PeerTraffic.STATUS
-          || path.traffic() == PeerTraffic.CONTROL;
+    private static boolean isUrgent(PeerPath path) {
+      return path.traffic() == PeerTraffic.STATUS || path.traffic() == PeerTraffic.CONTROL;
     }
 
     @Override
@@ -197,25 +154,13 @@ public final class PeerServer implements AutoCloseable {
     private AtomicLong bodies(PeerTraffic traffic) {
       return traffic == PeerTraffic.CHUNKS ? chunkBodies : otherBodies;
     }
-
-    @Override
-    public Optional<EventLoopGroup> loopsFor(PeerTraffic traffic) {
-      return threads.reservedFor(traffic);
-    }
   }
 
   /** Waits briefly for calls in progress, then closes their connections. Blocks. */
   @Override
   public void close() {
-    if (closed.getAndSet(true)) {
-      return;
+    if (!closed.getAndSet(true)) {
+      listener.close();
     }
-    listening.close().awaitUninterruptibly();
-    for (var connection : connections) {
-      PeerChannel.drain(connection);
-    }
-    connections.newCloseFuture().awaitUninterruptibly(DRAIN.toMillis());
-    connections.close().awaitUninterruptibly(DRAIN.toMillis());
-    threads.close(DRAIN);
   }
 }

@@ -9,7 +9,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
 /** A call of a node that has no certificate yet, over a connection of its own. Blocks. */
-public final class UnauthenticatedCall {
+final class UnauthenticatedCall {
   private UnauthenticatedCall() {}
 
   /**
@@ -17,7 +17,7 @@ public final class UnauthenticatedCall {
    * @param timeoutMillis for connecting, and for each wait for data
    * @throws PeerException when the node refuses
    */
-  public static byte[] post(
+  static byte[] post(
       SSLContext context, String host, int port, String path, byte[] body, int timeoutMillis)
       throws IOException {
     try (var plain = new Socket()) {

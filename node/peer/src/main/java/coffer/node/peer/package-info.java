@@ -21,7 +21,7 @@
  *   <li>The connection of a call that timed out after it was sent is closed, so a late answer
  *       cannot pass for that of the next call ({@code PeerExchange}).
  *   <li>A call is sent only after the server's certificate has named the intended node and zone
- *       ({@code PeerConnection}). A handler gets calls only from nodes with a certificate of this
+ *       ({@code TlsConnection}). A handler gets calls only from nodes with a certificate of this
  *       cluster, unless {@link PeerPath} opens its path to anyone ({@link PeerServer}, C11).
  *   <li>Membership is checked for each call, and on the ports of Raft and Pekko for each TLS
  *       record, so a removal also ends the use of open connections ({@link PeerGate}, {@link

@@ -125,7 +125,7 @@ final class NativeTlsTest {
   }
 
   private void assertRefused(NodeTls tls, String reason) throws IOException {
-    try (var server = PeerServer.bind(tls, HOST, 0)) {
+    try (var server = PeerServer.bind(PeerNetwork.SOCKETS, tls, PeerGate.OPEN, HOST, 0)) {
       var member = PeerNode.member(OTHER.node(), server.port());
       var call = node.calls().call(member, "/chunks/", new byte[1], LONG).toCompletableFuture();
       var failure = (PeerException) assertThrows(CompletionException.class, call::join).getCause();

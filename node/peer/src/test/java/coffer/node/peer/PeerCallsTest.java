@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.fixture.FreePorts;
 import coffer.node.peer.PeerHandler.Answer;
+import coffer.node.peer.PeerHandler.Call;
 import coffer.node.peer.tls.NodeName;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -221,7 +222,8 @@ final class PeerCallsTest {
     var back = PeerNode.member("n2", FreePorts.one());
     failure(back, ECHO, LONG);
     assertEquals(Contact.REFUSING, one.calls().contact(back));
-    try (var _ = PeerServer.bind(two.tls(), "127.0.0.1", back.port())) {
+    try (var _ =
+        PeerServer.bind(PeerNetwork.SOCKETS, two.tls(), PeerGate.OPEN, "127.0.0.1", back.port())) {
       awaitContact(back, Contact.ANSWERING);
     }
   }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import coffer.node.peer.tls.NodeName;
-import io.netty.channel.EventLoopGroup;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.netty.handler.codec.http.HttpMethod;
@@ -23,7 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PeerChannelTest {
   private static final class WithoutMemory implements PeerChannel.Calls {
     @Override
-    public CallAdmission admit(HttpRequest head, Optional<NodeName> caller, InetAddress from) {
+    public CallAdmission admit(
+        HttpRequest head, Optional<NodeName> caller, InetAddress from, boolean crowded) {
       return new CallAdmission.Accepted(_ -> fail("handled"), byte[]::new, _ -> {}, 100, true);
     }
 
@@ -41,11 +41,6 @@ class PeerChannelTest {
     public void release(PeerTraffic traffic, long bytes) {
       fail("nothing was reserved");
     }
-
-    @Override
-    public Optional<EventLoopGroup> loopsFor(PeerTraffic traffic) {
-      return Optional.empty();
-    }
   }
 
   @ParameterizedTest
@@ -53,7 +48,12 @@ class PeerChannelTest {
   void callsThatFindNoMemoryAreToBeSentAgain(String path) {
     var channel =
         new EmbeddedChannel(
-            new PeerChannel(new WithoutMemory(), Optional::empty, Duration.ofMinutes(1))) {
+            new PeerChannel(
+                new WithoutMemory(),
+                _ -> Optional.empty(),
+                () -> false,
+                Optional::empty,
+                Duration.ofMinutes(1))) {
           @Override
           protected SocketAddress remoteAddress0() {
             return new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);

@@ -18,7 +18,7 @@ final class PeerConnectionTest {
   void connectionIsNotUsedBeyondTheBytesForOneKey(int sent, int received, @TempDir Path folder)
       throws Exception {
     var authority = PeerNode.authority(folder);
-    var connection = PeerConnection.unconnected();
+    var connection = PeerNetwork.SOCKETS.unconnected();
     try (var one = new PeerNode(authority, "n1");
         var two = new PeerNode(authority, "n2")) {
       two.server()

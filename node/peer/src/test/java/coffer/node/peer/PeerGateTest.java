@@ -50,8 +50,8 @@ final class PeerGateTest {
     var authority = PeerNode.authority(folder);
     caller = new PeerNode(authority, "caller");
     called = new PeerNode(authority, "called");
-    caller.calls().guard(gate);
-    called.server().guard(gate);
+    caller.guard(gate);
+    called.guard(gate);
     called
         .server()
         .serve(
@@ -140,8 +140,10 @@ final class PeerGateTest {
                 body.write(new byte[1024]);
               }
             });
-    try (var server = PeerServer.bind(called.tls(), "127.0.0.1", 0, Duration.ofSeconds(3))) {
-      server.guard(gate);
+    try (var server =
+        PeerServer.bind(
+            new SocketNetwork(Duration.ofSeconds(3)), called.tls(), gate, "127.0.0.1", 0)) {
+
       server.serve(new Responder(PeerPath.CHECK, _ -> CompletableFuture.completedStage(endless)));
       try (var feed =
           caller

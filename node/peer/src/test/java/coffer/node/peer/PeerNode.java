@@ -5,6 +5,7 @@ import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.peer.tls.NativeEngine;
 import coffer.node.peer.tls.NodeName;
 import coffer.node.peer.tls.NodeTls;
+import coffer.worker.Workers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ public final class PeerNode implements AutoCloseable {
   public static final String ZONE = "zone1-az1";
 
   private final NodeTls tls;
+  private volatile PeerGate gate = PeerGate.OPEN;
   private final PeerServer server;
   private final HttpPeerCalls calls;
 
@@ -28,12 +30,17 @@ public final class PeerNode implements AutoCloseable {
     // Otherwise it would depend on timing which engine a test gets.
     NativeEngine.load().toCompletableFuture().join();
     tls = new NodeTls(authority, name, List.of("127.0.0.1"));
+    var present =
+        new PeerGate(
+            id -> gate.fenced().test(id),
+            id -> gate.excluded().test(id),
+            id -> gate.outdated().test(id));
     try {
-      server = PeerServer.bind(tls, "127.0.0.1", 0);
+      server = PeerServer.bind(PeerNetwork.SOCKETS, tls, present, "127.0.0.1", 0);
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
-    calls = new HttpPeerCalls(tls);
+    calls = new HttpPeerCalls(PeerNetwork.SOCKETS, tls, present, new Workers());
   }
 
   public static ClusterAuthority authority(Path folder) {
@@ -44,6 +51,11 @@ public final class PeerNode implements AutoCloseable {
     var bytes = new byte[RootKey.BYTES];
     bytes[0] = 1;
     return RootKey.copyOf(bytes);
+  }
+
+  /** Lets a gate judge all calls from and to this node from now on. */
+  public void guard(PeerGate next) {
+    gate = next;
   }
 
   public NodeTls tls() {

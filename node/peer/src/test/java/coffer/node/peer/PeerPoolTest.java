@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import org.junit.jupiter.api.Test;
 
 final class PeerPoolTest {
-  private final PeerPool pool = new PeerPool(PeerTraffic.BACKGROUND);
+  private final PeerPool pool = new PeerPool(PeerTraffic.BACKGROUND, PeerNetwork.SOCKETS);
 
   @Test
   void retiredPoolClosesReturnedConnections() throws Exception {

@@ -129,7 +129,9 @@ final class PeerServerTest {
         "POST /backup HTTP/1.1\r\nContent-Length: 1\r\n\r\na",
       })
   void slowCallerIsDisconnected(String request) throws IOException {
-    try (var impatient = PeerServer.bind(node.tls(), "127.0.0.1", 0, Duration.ofMillis(300))) {
+    try (var impatient =
+        PeerServer.bind(
+            new SocketNetwork(Duration.ofMillis(300)), node.tls(), PeerGate.OPEN, "127.0.0.1", 0)) {
       impatient.serve(
           new Responder(PeerPath.CHECK, call -> CompletableFuture.failedFuture(new IOException())));
       impatient.serve(new Responder(PeerPath.BACKUP, call -> new CompletableFuture<>()));
@@ -150,7 +152,9 @@ final class PeerServerTest {
         "POST /chunks/ HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n",
       })
   void streamEndsAtASlowOrMalformedCall(String request) throws IOException {
-    try (var impatient = PeerServer.bind(node.tls(), "127.0.0.1", 0, Duration.ofSeconds(2))) {
+    try (var impatient =
+        PeerServer.bind(
+            new SocketNetwork(Duration.ofSeconds(2)), node.tls(), PeerGate.OPEN, "127.0.0.1", 0)) {
       impatient.serve(
           Responders.everywhere(
               _ -> CompletableFuture.completedFuture(new Answer.Whole(new byte[0]))));

@@ -145,7 +145,7 @@ final class PeerStreamTest {
   @Test
   void nodeIsFencedInTheMiddleOfAStream() {
     var stream = established();
-    two.server().guard(new PeerGate("n1"::equals, _ -> false, _ -> false));
+    two.guard(new PeerGate("n1"::equals, _ -> false, _ -> false));
     for (var call : List.of(call(stream, ECHO), call(stream, ECHO))) {
       assertTrue(PeerRefusal.FENCED.caused(failure(call)));
     }

@@ -10,6 +10,7 @@ import coffer.node.cluster.join.ClusterAccess;
 import coffer.node.cluster.status.ClusterStatus;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeConfiguration;
+import coffer.node.peer.PeerNetwork;
 import coffer.store.text.XmlElement;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -50,7 +51,8 @@ public final class AdminClient implements AutoCloseable {
       throw AdminException.unreachable(
           "the folder " + settings.data() + " knows of no other nodes");
     }
-    return new AdminClient(new PeerTransport(ClusterAccess.open(settings, folder), others), null);
+    return new AdminClient(
+        new PeerTransport(ClusterAccess.open(settings, folder, PeerNetwork.SOCKETS), others), null);
   }
 
   /** For the node at the endpoint of a client, which is closed with this one. */

@@ -65,9 +65,9 @@ public final class AdminSocket implements AutoCloseable {
   }
 
   /** Starts answering; empty on a file system without sockets. */
-  public static Optional<AdminSocket> listen(Path data, AdminApi api) {
+  public static Optional<AdminSocket> listen(Path data, AdminApi api, FolderSocket.Binder sockets) {
     try {
-      var socket = new AdminSocket(data, api, FolderSocket.ADMIN.listen(data));
+      var socket = new AdminSocket(data, api, sockets.listen(FolderSocket.ADMIN, data));
       Thread.ofPlatform().daemon().name("coffer-admin-socket").start(socket::accept);
       return Optional.of(socket);
     } catch (IOException | UnsupportedOperationException failed) {

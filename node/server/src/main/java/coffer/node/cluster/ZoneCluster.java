@@ -4,7 +4,6 @@ import coffer.node.bucket.BucketActor;
 import coffer.node.bucket.BucketActor.Command;
 import coffer.node.bucket.BucketActor.Refused;
 import coffer.node.bucket.BucketActor.Reply;
-import coffer.node.bucket.ShardedBuckets.BucketActors;
 import coffer.node.index.ObjectIndex;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
@@ -38,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * its cluster cannot return, so this replaces the {@link ZoneSystem} while the rest of the node
  * runs on. Meanwhile the buckets' actors are unavailable at once, and requests read the index.
  */
-public final class ZoneCluster implements BucketActors, AutoCloseable {
+public final class ZoneCluster implements ZoneActors {
   private static final Logger LOG = LoggerFactory.getLogger(ZoneCluster.class);
   private static final Reply AWAY =
       new Refused(Failure.UNAVAILABLE.wireName(), "The bucket's actor is unavailable.");
@@ -91,11 +90,7 @@ public final class ZoneCluster implements BucketActors, AutoCloseable {
     return current;
   }
 
-  /**
-   * Joins the zone's cluster, now and whenever that is needed again. Does not wait for the result.
-   *
-   * @param server receives the other nodes' requests for this one's state
-   */
+  @Override
   public void joinZone(PeerServer server, PeerCalls calls, Members members, Workers workers) {
     joinZone(server, calls, members, workers, Pace.USUAL);
   }
@@ -191,21 +186,18 @@ public final class ZoneCluster implements BucketActors, AutoCloseable {
     return state().member();
   }
 
-  /**
-   * Number of members that are up; 0 while this node is not. Only these count when the cluster
-   * decides who goes on without an unreachable node.
-   */
+  @Override
   public int membersUp() {
     return current.map(system -> system.view().membersUp()).orElse(0);
   }
 
-  /** How often this node has begun to rejoin, by reason. */
+  @Override
   public Map<String, Long> rejoins() {
     return Arrays.stream(RejoinReason.values())
         .collect(Collectors.toMap(RejoinReason::label, reason -> rejoins.getOrDefault(reason, 0L)));
   }
 
-  /** Allows buckets' actors on this node. */
+  @Override
   public void startBuckets(ObjectIndex index, Clock clock) {
     startBuckets(new ZoneSystem.Buckets(index, clock, BucketActor.IDLE_MAX));
   }
@@ -261,7 +253,6 @@ public final class ZoneCluster implements BucketActors, AutoCloseable {
         .thenApplyAsync(answers -> ZoneDecisions.united(state(), answers, others.size()), requests);
   }
 
-  /** Leaves the cluster, which hands over the buckets' actors. Blocks. */
   @Override
   public void close() {
     closed = true;

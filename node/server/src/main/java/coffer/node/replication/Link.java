@@ -2,11 +2,14 @@ package coffer.node.replication;
 
 import coffer.node.client.SignedClient;
 import coffer.node.runtime.pace.Throttle;
+import coffer.outbound.TargetNetwork;
 import coffer.store.event.Site;
 import coffer.trust.Authorities;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.ConnectException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +23,7 @@ final class Link implements AutoCloseable {
   static final Duration STALL = Duration.ofMinutes(1);
 
   private final Site site;
+  private final TargetNetwork network;
   private final Predicate<String> ownNodes;
   private final SignedClient client;
   private final Throttle rate;
@@ -28,7 +32,8 @@ final class Link implements AutoCloseable {
   /**
    * @param ownNodes whether an id is that of a node of this store
    */
-  Link(Site site, String secret, Throttle rate, Predicate<String> ownNodes) {
+  Link(Site site, String secret, TargetNetwork network, Throttle rate, Predicate<String> ownNodes) {
+    this.network = network;
     this.ownNodes = ownNodes;
     this.site = site;
     var keys = new SignedClient.Keys(site.accessKeyId(), secret, Optional.empty());
@@ -48,6 +53,11 @@ final class Link implements AutoCloseable {
 
   /** The client for one request. */
   SignedClient client() {
+    try {
+      network.requireReachable(site.id());
+    } catch (ConnectException unreachable) {
+      throw new UncheckedIOException(unreachable);
+    }
     return client;
   }
 

@@ -1,5 +1,6 @@
 package coffer.node.replication;
 
+import coffer.outbound.TargetNetwork;
 import coffer.stage.Reason;
 import coffer.store.bucket.Bucket;
 import coffer.store.bucket.Buckets;
@@ -67,6 +68,7 @@ public final class Replicator implements AutoCloseable {
       Outboxes outboxes,
       Targets<Site> sites,
       Function<Site, String> secrets,
+      TargetNetwork network,
       Buckets buckets,
       Objects objects,
       BiFunction<Bucket, Outcome, CompletionStage<?>> outcomes,
@@ -238,7 +240,14 @@ public final class Replicator implements AutoCloseable {
     var budget = budget(target, site.map(found -> found.target().bytesPerSecond()).orElse(0L));
     var link =
         site.map(Targets.Versioned::target)
-            .map(to -> new Link(to, parts.secrets().apply(to), budget.rate(), parts.isOwnNode()));
+            .map(
+                to ->
+                    new Link(
+                        to,
+                        parts.secrets().apply(to),
+                        parts.network(),
+                        budget.rate(),
+                        parts.isOwnNode()));
     var source = new LocalBucket(bucket, parts.objects());
     var route =
         new Route(

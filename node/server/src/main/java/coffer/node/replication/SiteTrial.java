@@ -2,6 +2,7 @@ package coffer.node.replication;
 
 import coffer.node.client.RemoteFailure;
 import coffer.node.runtime.pace.Throttle;
+import coffer.outbound.TargetNetwork;
 import coffer.stage.Reason;
 import coffer.store.event.Origin;
 import coffer.store.event.Site;
@@ -21,14 +22,14 @@ import java.util.function.Function;
  *
  * @param secrets opens the secret access key of a site
  */
-public record SiteTrial(Function<Site, String> secrets) {
+public record SiteTrial(Function<Site, String> secrets, TargetNetwork network) {
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
   /**
    * @param bucket to examine as a sender would; without it, the site is asked for its buckets
    */
   public CompletionStage<TargetTrial> run(Site site, Optional<String> bucket) {
-    var link = new Link(site, secrets.apply(site), Throttle.NONE, node -> false);
+    var link = new Link(site, secrets.apply(site), network, Throttle.NONE, node -> false);
     var silent =
         "%s has not answered in %d seconds".formatted(site.endpoint(), TIMEOUT.toSeconds());
     return CompletableFuture.supplyAsync(() -> run(link, bucket), Thread::startVirtualThread)

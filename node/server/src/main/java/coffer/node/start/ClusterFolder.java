@@ -19,6 +19,7 @@ import coffer.node.folder.mirror.Home;
 import coffer.node.folder.part.StoreParts;
 import coffer.node.index.StoppedIndex;
 import coffer.node.peer.Member;
+import coffer.node.peer.PeerNetwork;
 import coffer.node.peer.tls.ClusterAuthority;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -121,6 +122,7 @@ public final class ClusterFolder implements LocalCluster.Commands {
       DataFolder folder,
       HostSecrets secrets,
       ClusterSettings.Join join,
+      PeerNetwork network,
       RootKeySource source,
       Clock clock) {
     if (source instanceof RootKeySource.Passphrase(char[] characters)) {
@@ -133,7 +135,8 @@ public final class ClusterFolder implements LocalCluster.Commands {
                 + " passphrase on the node that --join names");
       }
     }
-    var reply = JoinClient.join(join.host(), join.port(), join.clusterId(), join.tokenToJoin());
+    var reply =
+        JoinClient.join(network, join.host(), join.port(), join.clusterId(), join.tokenToJoin());
     try {
       keep(folder, secrets, reply, source, clock);
     } finally {

@@ -4,53 +4,26 @@ import coffer.http.observe.delivery.DeliveredObjects;
 import coffer.http.observe.delivery.LogDelivery;
 import coffer.http.observe.inventory.InventoryRun;
 import coffer.http.s3.encryption.EncryptionDecider;
-import coffer.kms.service.S3Keys;
-import coffer.metrics.Metrics;
-import coffer.node.config.NodeConfiguration;
 import coffer.node.peer.placement.BucketHome;
-import coffer.store.bucket.Buckets;
-import coffer.store.object.Objects;
-import coffer.worker.CrashCounts;
-import java.time.Clock;
 import java.time.Duration;
-import java.util.Set;
-import java.util.function.BiConsumer;
-import java.util.function.Supplier;
 
 /** What a node itself writes to buckets: access logs and inventory reports. */
-record Deliveries(
-    NodeConfiguration settings,
-    NodeComponents base,
-    Buckets buckets,
-    Objects objects,
-    DeliveredObjects delivered,
-    BiConsumer<String, AutoCloseable> stopWith) {
+record Deliveries(NodeServices services, S3Services s3) {
   private static final Duration LOG_INTERVAL =
       Duration.ofMillis(Long.getLong("coffer.log-delivery.ms", 300_000));
 
-  /**
-   * @param stopWith registers started services, to be stopped in reverse order
-   */
-  Deliveries(
-      NodeConfiguration settings,
-      NodeComponents base,
-      Buckets buckets,
-      Objects objects,
-      S3Keys keys,
-      BiConsumer<String, AutoCloseable> stopWith) {
-    this(
-        settings,
-        base,
-        buckets,
-        objects,
-        new DeliveredObjects(objects, new EncryptionDecider(keys)),
-        stopWith);
-  }
-
   /** Starts the delivery of the access logs that buckets ask for. */
-  LogDelivery logs(Metrics metrics, Clock clock) {
+  LogDelivery startLogs() {
+    var store = services.store();
+    var metrics = services.telemetry().metrics();
     var logs =
-        new LogDelivery(buckets, delivered, settings.region(), LOG_INTERVAL, clock, base.workers());
+        new LogDelivery(
+            s3.buckets(),
+            delivered(),
+            store.settings().region(),
+            LOG_INTERVAL,
+            store.clock(),
+            store.workers());
     metrics.counter(
         "coffer_bucket_log_lost_total",
         "Requests that are missing from the server access logs of their bucket.",
@@ -59,32 +32,33 @@ record Deliveries(
         "coffer_bucket_log_undelivered",
         "Access log lines that are queued in memory because their delivery failed.",
         logs::undelivered);
-    stopWith.accept("log delivery", logs);
-    return logs;
+    return store.stops().add("log delivery", logs);
   }
 
-  /**
-   * Starts the inventory reports. The leader of a bucket's group writes them.
-   *
-   * @param accounts whose buckets have reports
-   */
-  void inventory(Supplier<Set<String>> accounts, CrashCounts crashes) {
-    var index = base.index().index();
+  /** Starts the inventory reports. The leader of a bucket's group writes them. */
+  void startInventory() {
+    var store = services.store();
+    var index = store.index();
     var run =
         new InventoryRun(
-            buckets,
-            objects,
-            delivered,
-            accounts,
-            bucket -> index.leads(BucketHome.group(bucket)),
-            base.index().keyRing(),
-            crashes);
+            s3.buckets(),
+            s3.objects(),
+            delivered(),
+            services.keys().accounts()::ids,
+            bucket -> index.index().leads(BucketHome.group(bucket)),
+            index.keyRing(),
+            services.telemetry().crashes());
     var worker =
-        base.workers()
+        store
+            .workers()
             .every(
-                settings.lifecycle().interval(),
+                store.settings().lifecycle().interval(),
                 "inventory",
-                () -> base.time().agreed().ifPresent(run::run));
-    stopWith.accept("inventory", worker);
+                () -> store.time().agreed().ifPresent(run::run));
+    store.stops().add("inventory", worker);
+  }
+
+  private DeliveredObjects delivered() {
+    return new DeliveredObjects(s3.objects(), new EncryptionDecider(services.keys().kms().forS3()));
   }
 }

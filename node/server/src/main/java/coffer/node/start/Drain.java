@@ -5,7 +5,6 @@ import coffer.node.config.DrainSettings;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -28,17 +27,10 @@ final class Drain {
 
   private final DrainSettings settings;
   private final CountDownLatch hurried = new CountDownLatch(1);
-  private volatile Optional<HttpServer.Bound> server = Optional.empty();
   private volatile Duration waited = Duration.ZERO;
 
   Drain(DrainSettings settings) {
     this.settings = settings;
-  }
-
-  /** Takes over the stop of a server, and returns the second step. */
-  AutoCloseable attach(HttpServer.Bound bound) {
-    server = Optional.of(bound);
-    return () -> finish(bound);
   }
 
   /**
@@ -51,7 +43,7 @@ final class Drain {
 
   /** The first step, for a node that has turned unready. Blocks for the delay. */
   void begin() throws InterruptedException {
-    server.ifPresent(HttpServer.Bound::disableKeepAlive);
+
     if (settings.delay().isZero() || hurried.getCount() == 0) {
       return;
     }
@@ -64,7 +56,8 @@ final class Drain {
     }
   }
 
-  private void finish(HttpServer.Bound bound)
+  /** The second step. Blocks. */
+  void finish(HttpServer.Bound bound)
       throws InterruptedException, ExecutionException, TimeoutException {
     var timeout =
         hurried.getCount() == 0

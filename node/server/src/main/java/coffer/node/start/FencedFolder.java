@@ -9,6 +9,7 @@ import coffer.node.config.DataFolder;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.StartException;
 import coffer.node.folder.host.HostSecrets;
+import coffer.node.peer.PeerNetwork;
 import coffer.node.peer.tls.TlsException;
 import coffer.stage.Reason;
 import org.jspecify.annotations.NullMarked;
@@ -23,13 +24,13 @@ final class FencedFolder {
   private FencedFolder() {}
 
   /** Blocks, and only logs a failure, since the start has one of its own. */
-  static void eraseSecrets(NodeConfiguration settings) {
+  static void eraseSecrets(NodeConfiguration settings, PeerNetwork network) {
     try {
       if (new Fence(DataFolder.openUnlocked(settings.data())).refusal().isEmpty()) {
         return;
       }
       try (var folder = DataFolder.open(settings.data(), settings.zone());
-          var access = ClusterAccess.open(settings, folder)) {
+          var access = ClusterAccess.open(settings, folder, network)) {
         var secrets = new HostSecrets(settings, folder);
         var key = access.rootKey();
         var erasure =

@@ -24,16 +24,16 @@ final class JoinTrial {
     PeerReleases.requireSupported(
         peering.others(), peering.calls(), "Upgrade the cluster before this node joins it");
     EssentialSettings.of(settings).requireSameAs(peering.others(), peering.calls());
-    SettingsTrial.requireFree(peering.self().host(), peering.self().raftPort());
-    SettingsTrial.tryClientSettings(settings, opened.folder(), opened.clock());
+    opened.run().platform().ports().requireFree(peering.self().host(), peering.self().raftPort());
+    SettingsTrial.tryClientSettings(opened.locked());
     if (settings.tls()) {
-      opened.authority().endpoint(EndpointHosts.of(settings.domains(), settings.host()));
+      opened.openAuthority().endpoint(EndpointHosts.of(settings.domains(), settings.host()));
     }
     if (!settings.fileSystems().isEmpty()) {
       var streams = Materializer.matFromSystem(system);
       try {
         new ServedFolders(
-                settings.account(), settings.fileSystems(), Set.of(), streams, opened.clock())
+                settings.account(), settings.fileSystems(), Set.of(), streams, opened.wallClock())
             .close();
       } catch (IOException failed) {
         throw new StartException(Reason.of(failed));

@@ -4,6 +4,7 @@ import coffer.http.s3.accesspoint.AccessPoints;
 import coffer.iam.IamException;
 import coffer.iam.IamException.Code;
 import coffer.iam.directory.AccountHost;
+import coffer.iam.record.AccountUse;
 import coffer.kms.key.KeyHolds;
 import coffer.kms.ring.KeyTable;
 import coffer.node.index.IndexNode;
@@ -19,8 +20,20 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
 /** What the index knows for the management of accounts. */
-record NodeAccountHost(IndexNode index, KeyHolds holds) implements AccountHost {
+record NodeAccountHost(IndexNode index, KeyHolds holds, boolean storesObjects)
+    implements AccountHost {
   private static final String UNLISTED = "The account's buckets cannot be listed: ";
+
+  @Override
+  public Optional<AccountUse> use(String account) {
+    return storesObjects
+        ? index
+            .index()
+            .quotas()
+            .useOfAccount(account)
+            .map(use -> new AccountUse(use.bytes(), use.objects()))
+        : Optional.empty();
+  }
 
   @Override
   public CompletionStage<Void> requireExactQuota(String account) {

@@ -9,7 +9,6 @@ import coffer.node.cluster.authority.RotationMember;
 import coffer.node.cluster.status.TrustHealth;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeConfiguration;
-import coffer.node.folder.mirror.Mirrors;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
@@ -37,45 +36,48 @@ final class NodeAuthority {
 
   private NodeAuthority() {}
 
-  static AuthorityRotation addTo(
-      AdminApi admin,
-      NodeConfiguration settings,
-      NodeComponents base,
-      RootKey rootKey,
-      Optional<Mirrors> mirrors) {
-    Supplier<Optional<RotationMember>> local;
-    if (base.others().isPresent()) {
-      var others = base.others().get();
-      var member =
-          new RotationMember(
-              base.authority().orElseThrow(),
-              isUsedByClients(settings),
-              others.members(),
-              others.peering().calls(),
-              Runnable::run);
-      others.peering().server().serve(member.responder());
-      local = () -> Optional.of(member);
-    } else {
-      var self =
-          new Member(
-              admin.nodes().self().id(), settings.zone(), "", 0, "", Member.State.ACTIVE, "");
-      local =
-          () ->
-              base.authority()
-                  .or(() -> unused(DataFolder.tls(settings.data()), rootKey, base.time().dates()))
-                  .map(
-                      authority ->
-                          new RotationMember(
-                              authority,
-                              isUsedByClients(settings),
-                              new Alone(self),
-                              PeerCalls.NONE,
-                              mirrors.orElseThrow()::changeAuthority));
-    }
+  static AuthorityRotation addTo(AdminApi admin, OpenedStore store) {
+    var local =
+        switch (store.role()) {
+          case MemberRole member -> ofMember(store.settings(), member);
+          case StandaloneRole standalone -> ofStandalone(store, standalone);
+        };
     var rotation =
-        new AuthorityRotation(local, admin.nodes(), () -> requireCurrentMembers(base), DRAIN);
+        new AuthorityRotation(local, admin.nodes(), () -> requireCurrentMembers(store), DRAIN);
     AuthorityRoutes.addTo(admin, rotation);
     return rotation;
+  }
+
+  private static Supplier<Optional<RotationMember>> ofMember(
+      NodeConfiguration settings, MemberRole role) {
+    var member =
+        new RotationMember(
+            role.issuer(), isUsedByClients(settings), role.members(), role.calls(), Runnable::run);
+    role.answer(List.of(member.responder()));
+    return () -> Optional.of(member);
+  }
+
+  private static Supplier<Optional<RotationMember>> ofStandalone(
+      OpenedStore store, StandaloneRole role) {
+    var settings = store.settings();
+    var self =
+        new Member(store.data().nodeId(), settings.zone(), "", 0, "", Member.State.ACTIVE, "");
+    return () ->
+        role.authority()
+            .or(
+                () ->
+                    unused(
+                        DataFolder.tls(settings.data()),
+                        store.folder().rootKey(),
+                        store.time().dates()))
+            .map(
+                authority ->
+                    new RotationMember(
+                        authority,
+                        isUsedByClients(settings),
+                        new Alone(self),
+                        PeerCalls.NONE,
+                        role.mirrors().orElseThrow()::changeAuthority));
   }
 
   private static boolean isUsedByClients(NodeConfiguration settings) {
@@ -90,22 +92,29 @@ final class NodeAuthority {
         .map(_ -> ClusterAuthority.open(folder, rootKey, clock));
   }
 
-  private static void requireCurrentMembers(NodeComponents base) {
-    if (base.others().isEmpty()) {
+  private static void requireCurrentMembers(OpenedStore store) {
+    if (store.role() instanceof StandaloneRole) {
       return;
     }
     try {
-      base.index().caughtUpWithoutObjects().toCompletableFuture().join();
+      store.index().caughtUpWithoutObjects().toCompletableFuture().join();
 
     } catch (CompletionException failed) {
       throw AdminException.unavailable("a rotation needs a quorum: " + Reason.of(failed));
     }
   }
 
-  static Optional<TrustHealth> health(NodeComponents base, Clock clock) {
-    var refusals =
-        base.others().map(others -> others.peering().tls().failures().recent()).orElse(Map.of());
-    return base.authority()
-        .map(authority -> new TrustHealth(authority.state(), refusals, clock.instant()));
+  static Optional<TrustHealth> health(OpenedStore store) {
+    var now = store.folder().wallClock().instant();
+    return switch (store.role()) {
+      case MemberRole member ->
+          Optional.of(
+              new TrustHealth(
+                  member.issuer().state(), member.peering().tls().failures().recent(), now));
+      case StandaloneRole standalone ->
+          standalone
+              .authority()
+              .map(authority -> new TrustHealth(authority.state(), Map.of(), now));
+    };
   }
 }

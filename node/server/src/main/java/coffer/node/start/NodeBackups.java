@@ -1,9 +1,8 @@
 package coffer.node.start;
 
 import coffer.http.s3.accesspoint.AccessPoints;
-import coffer.kms.rootkey.RootKey;
 import coffer.node.backup.service.BackupService;
-import coffer.node.config.DataFolder;
+import coffer.node.backup.service.GarbageHold;
 import coffer.node.config.MirrorPaths;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.RootCredentials;
@@ -20,54 +19,38 @@ import java.util.TreeMap;
 final class NodeBackups {
   private NodeBackups() {}
 
-  /**
-   * @param kept the root credentials, if Coffer made them
-   */
-  static BackupService start(
-      NodeConfiguration settings,
-      DataFolder folder,
-      NodeComponents base,
-      RootKey rootKey,
-      Optional<RootCredentials> kept) {
-    return base.others()
-        .map(
-            cluster ->
-                cluster.backups(
-                    others -> start(settings, folder, base, rootKey, kept, Optional.of(others))))
-        .orElseGet(() -> start(settings, folder, base, rootKey, kept, Optional.empty()));
+  static void start(OpenedStore store, GarbageHold hold) {
+    var service = BackupService.start(dependencies(store), hold, store.run().platform().ports());
+    store.stops().add("backups", service);
+    store.role().answer(List.of(service.responder()));
+    store.stops().addStep("cleanup of backups", service.startCleanup(store.workers())::stop);
   }
 
-  private static BackupService start(
-      NodeConfiguration settings,
-      DataFolder folder,
-      NodeComponents base,
-      RootKey rootKey,
-      Optional<RootCredentials> kept,
-      Optional<BackupService.Others> others) {
+  private static BackupService.Dependencies dependencies(OpenedStore store) {
+    var data = store.data();
+    var settings = store.settings();
     // It only reads, and its thread ends when it is idle.
-    var shelf = AuditFolder.shelf(folder);
-    var calls =
-        others.map(
-            cluster -> new AuditCalls(cluster.members(), cluster.calls(), base.index().level()));
-    return BackupService.start(
-        new BackupService.Dependencies(
-            folder.path(),
-            folder.clusterId(),
-            folder.nodeId(),
-            settings,
-            () -> servedFolders(settings, base.index()),
-            base.index(),
-            base.blobs(),
-            base.disk(),
-            () -> others.isEmpty() && hasMirror(base.disk().status()),
-            rootKey,
-            kept.map(RootCredentials::credentials),
-            others,
-            () ->
-                calls
-                    .map(all -> all.holders(shelf))
-                    .orElseGet(() -> Map.of(folder.nodeId(), shelf))),
-        base.hold());
+    var shelf = AuditFolder.shelf(data);
+    var member =
+        store.role() instanceof MemberRole role ? Optional.of(role) : Optional.<MemberRole>empty();
+    var auditCalls = member.map(MemberRole::auditCalls);
+    return new BackupService.Dependencies(
+        data.path(),
+        data.clusterId(),
+        data.nodeId(),
+        settings,
+        () -> servedFolders(settings, store.index()),
+        store.index(),
+        store.blobs(),
+        store.drives(),
+        () -> member.isEmpty() && hasMirror(store.drives().status()),
+        store.folder().rootKey(),
+        store.folder().generatedCredentials().map(RootCredentials::credentials),
+        member.map(of -> new BackupService.Others(of.members(), of.calls())),
+        () ->
+            auditCalls
+                .map(all -> all.holders(shelf))
+                .orElseGet(() -> Map.of(data.nodeId(), shelf)));
   }
 
   /** Those of other nodes are known by their access points. */

@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -32,9 +31,8 @@ final class NodeDeclarations {
   private static final Duration WAIT_MAX = Duration.ofSeconds(30);
 
   private final Declarations declared;
-  private final NodeComponents base;
+  private final OpenedStore store;
   private final String zone;
-  private final Supplier<Set<String>> zones;
   private final CountDownLatch decided = new CountDownLatch(1);
   private volatile @Nullable Declarer declarer;
   private volatile @Nullable StartException mistake;
@@ -43,15 +41,10 @@ final class NodeDeclarations {
   /** From then on a mistake can only be logged. */
   private volatile boolean startEnded;
 
-  /**
-   * @param zones the zones that have nodes
-   */
-  NodeDeclarations(
-      Declarations declared, NodeComponents base, String zone, Supplier<Set<String>> zones) {
-    this.declared = declared;
-    this.base = base;
-    this.zone = zone;
-    this.zones = zones;
+  NodeDeclarations(OpenedStore store) {
+    this.store = store;
+    declared = store.settings().declarations();
+    zone = store.settings().zone();
   }
 
   /** Whether the node may be ready. */
@@ -59,21 +52,13 @@ final class NodeDeclarations {
     return inPlace;
   }
 
-  /**
-   * Begins to apply the declarations. A standalone node waits for that here, before it listens.
-   *
-   * @param stopWith registers started services, to be stopped in reverse order
-   */
-  void start(
-      String nodeId,
-      Supplier<Set<String>> accounts,
-      Function<Declarer.Host, Declarer> gateway,
-      BiConsumer<String, AutoCloseable> stopWith) {
+  /** Begins to apply the declarations. A standalone node waits for that here, before it listens. */
+  void start(Supplier<Set<String>> accounts, Function<Declarer.Host, Declarer> gateway) {
     if (declared.all().isEmpty()) {
       release();
       return;
     }
-    var index = base.index();
+    var index = store.index();
     if (index.isReadOnly()) {
       LOG.warn("the declarations are not applied, because the node runs for reading only");
       release();
@@ -81,12 +66,13 @@ final class NodeDeclarations {
     }
     Runnable catchUp = () -> index.regionCaughtUp().toCompletableFuture().join();
     var own =
-        gateway.apply(new Declarer.Host(nodeId, index.keyRing(), catchUp, accounts, LOG::warn));
+        gateway.apply(
+            new Declarer.Host(
+                store.data().nodeId(), index.keyRing(), catchUp, accounts, LOG::warn));
     declarer = own;
-    var tasks = base.workers().group();
-    stopWith.accept("declarations", tasks);
+    var tasks = store.run().workers("declarations");
     tasks.once("declarations", () -> attempt(own)).retrying(PAUSES).wake();
-    if (base.others().isEmpty()) {
+    if (store.role() instanceof StandaloneRole) {
       await(() -> false);
     }
   }
@@ -149,9 +135,9 @@ final class NodeDeclarations {
     if (own == null) {
       return;
     }
-    if (base.others().isPresent()) {
+    if (store.role() instanceof MemberRole) {
       // A node that has just joined may not know the other nodes of its zone yet.
-      base.index().regionCaughtUp().toCompletableFuture().join();
+      store.index().regionCaughtUp().toCompletableFuture().join();
     }
     try {
       own.apply(declared, chosen(own));
@@ -187,14 +173,16 @@ final class NodeDeclarations {
 
   /** The first node of a cluster must not wait for zones that have yet to join it. */
   private boolean isPossible(Declaration one) {
-    return base.others().isEmpty()
-        || zoneOf(one).map(own -> own.equals(zone) || zones.get().contains(own)).orElse(true);
+    return store.role() instanceof StandaloneRole
+        || zoneOf(one)
+            .map(own -> own.equals(zone) || store.role().zones().contains(own))
+            .orElse(true);
   }
 
   /** Nor must the first node of a zone fail because it is still alone. */
   private boolean lacksSecondNode(Declaration one, Declarer own) {
     return zoneOf(one).isPresent()
-        && base.index().singleNodeZones().refusal(one.name()).isPresent()
+        && store.index().singleNodeZones().refusal(one.name()).isPresent()
         && !own.knows(one);
   }
 

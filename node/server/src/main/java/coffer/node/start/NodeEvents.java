@@ -8,9 +8,8 @@ import coffer.node.start.event.NodePause;
 import coffer.node.start.event.NodeQueues;
 import coffer.store.event.Outboxes;
 import coffer.store.event.TargetFailures;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.function.BiConsumer;
+import java.util.Optional;
 
 /** A node's outboxes, kept within their bounds, and their backlogs for the status. */
 final class NodeEvents {
@@ -23,23 +22,22 @@ final class NodeEvents {
   private final NodePause pause;
   private volatile List<TargetBacklog> backlogs = List.of();
 
-  /**
-   * @param stopWith registers started services, to be stopped in reverse order
-   */
-  NodeEvents(NodeComponents base, Path folder, BiConsumer<String, AutoCloseable> stopWith) {
-    outboxes = base.index().events().outboxes(base.index().index());
-    stopWith.accept("outboxes", outboxes);
-    var time = base.time();
+  NodeEvents(OpenedStore store) {
+    outboxes = store.index().events().outboxes(store.index().index());
+    store.stops().add("outboxes", outboxes);
+    var time = store.time();
     var peers =
-        base.others()
-            .map(ClusterServices::peering)
-            .map(of -> new NodeQueues.Peers(of.server(), of.calls()));
-    queues = new NodeQueues(base.index(), outboxes, peers, time.dates());
-    var tasks = base.workers().group();
-    failures = new TargetFailures(base.index().keyRing(), time.dates());
-    pause = new NodePause(base.index(), folder, peers);
+        switch (store.role()) {
+          case StandaloneRole _ -> Optional.<NodeQueues.Peers>empty();
+          case MemberRole member ->
+              Optional.of(new NodeQueues.Peers(member.peering().server(), member.calls()));
+        };
+    queues = new NodeQueues(store.index(), outboxes, peers, time.dates());
+    var tasks = store.run().workers("bounds of outboxes");
+    failures = new TargetFailures(store.index().keyRing(), time.dates());
+    pause = new NodePause(store.index(), store.data().path(), peers);
     pause.start(tasks);
-    periodic = new EventTasks(base.index(), outboxes, pause::isInForce);
+    periodic = new EventTasks(store.index(), outboxes, pause::isInForce);
     periodic.every(
         tasks,
         "failures of targets",
@@ -61,7 +59,6 @@ final class NodeEvents {
           backlogs = TargetBacklog.of(outboxes.bounded(), time.dates().instant());
         });
     feed = new ListenerFeed(outboxes, tasks);
-    stopWith.accept("bounds of outboxes", tasks);
   }
 
   Outboxes outboxes() {

@@ -7,7 +7,6 @@ import coffer.node.peer.Member;
 import coffer.node.peer.placement.Code;
 import coffer.node.storage.drive.Drives;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -17,25 +16,20 @@ final class NodeKeyShares {
   private NodeKeyShares() {}
 
   /** Empty for a store that is only read. Blocks. */
-  static Optional<KeyShareKeeper> start(
-      OpenedFolder opened,
-      IndexNode index,
-      Drives drives,
-      BiConsumer<String, AutoCloseable> stopWith) {
+  static Optional<KeyShareKeeper> start(OpenedFolder opened, IndexNode index, Drives drives) {
     if (opened.isReadOnly()) {
       return Optional.empty();
     }
     var keeper =
         KeyShareKeeper.start(
-            opened.folder().clusterId(),
+            opened.data().clusterId(),
             opened.rootKey(),
             () -> plan(opened, index, drives),
-            opened.workers());
+            opened.run().workers());
     drives.onChange(keeper::wake);
     index.view().onChange(keeper::wake);
     keeper.wake();
-    stopWith.accept("shares of the root key", keeper);
-    return Optional.of(keeper);
+    return Optional.of(opened.run().stops().add("shares of the root key", keeper));
   }
 
   /**
@@ -44,7 +38,7 @@ final class NodeKeyShares {
    */
   private static KeyShareKeeper.Plan plan(OpenedFolder opened, IndexNode index, Drives drives) {
     var map = index.view().map();
-    var folder = opened.folder();
+    var folder = opened.data();
     // The rows of a node that has just joined may not name the others yet.
     boolean alone =
         Stream.concat(map.members().stream(), folder.peers().stream())

@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
 final class NodeMetrics {
   private NodeMetrics() {}
 
-  static void register(Metrics metrics, NodeComponents base) {
-    var index = base.index();
+  static void register(Metrics metrics, OpenedStore store) {
+    var index = store.index();
     metrics.gauge(
         "coffer_index_leader",
         "Whether this node leads the group.",
@@ -38,11 +38,11 @@ final class NodeMetrics {
         "coffer_coded_writes_total",
         "Blobs that were to be erasure-coded, by the form in which this node wrote them.",
         "form",
-        base.blobs().counts()::writes);
+        store.blobs().counts()::writes);
     metrics.counter(
         "coffer_decoded_reads_total",
         "Stripes that this node decoded for clients.",
-        base.blobs().counts()::decodings);
+        store.blobs().counts()::decodings);
     metrics.gauge(
         "coffer_feature_level",
         "The stored feature level of the cluster.",
@@ -60,21 +60,23 @@ final class NodeMetrics {
     metrics.gauge(
         "coffer_clock_ahead_seconds",
         "Seconds by which the system clock is ahead of this node's trusted clock.",
-        () -> base.time().reading().aheadSeconds());
+        () -> store.time().reading().aheadSeconds());
     metrics.gauge(
         "coffer_expiry_paused",
         "Whether expiry is paused, because the clock of this node is not trusted.",
-        () -> base.time().reading().paused() ? 1 : 0);
+        () -> store.time().reading().paused() ? 1 : 0);
     metrics.counter(
         "coffer_runs_healed_total",
         "Copies and shards that repair has built.",
-        healed(base, Progress::healed));
+        healed(store, Progress::healed));
     metrics.counter(
         "coffer_bytes_healed_total",
         "Bytes of the copies and shards that repair has built.",
-        healed(base, Progress::bytes));
+        healed(store, Progress::bytes));
     registerQuotas(metrics, index::memoryQuotas);
-    base.others().ifPresent(others -> register(metrics, others));
+    if (store.role() instanceof MemberRole member) {
+      register(metrics, member.peering());
+    }
   }
 
   private static void registerQuotas(Metrics metrics, Supplier<Map<String, Use>> quotas) {
@@ -125,8 +127,8 @@ final class NodeMetrics {
    *
    * @param endpoint of the port for clients; empty without TLS
    */
-  static void registerKeys(
-      Metrics metrics, NodeComponents base, RootKeySource rootKey, Optional<EndpointTls> endpoint) {
+  static void registerKeys(Metrics metrics, OpenedStore store, Optional<EndpointTls> endpoint) {
+    var rootKey = store.settings().rootKey();
     var source =
         switch (rootKey) {
           case RootKeySource.GeneratedFile generated -> "generated-file";
@@ -146,10 +148,14 @@ final class NodeMetrics {
         "certificate",
         () -> {
           var ends = new TreeMap<String, Long>();
-          base.authority()
+          store
+              .role()
+              .authority()
               .ifPresent(authority -> ends.put("authority", end(authority.certificate())));
           endpoint.ifPresent(tls -> ends.put("endpoint", end(tls.certificate())));
-          base.others().ifPresent(others -> ends.put("node", end(others.certificate())));
+          if (store.role() instanceof MemberRole member) {
+            ends.put("node", end(member.peering().tls().identity().certificate()));
+          }
           return ends;
         });
   }
@@ -158,29 +164,22 @@ final class NodeMetrics {
     return certificate.getNotAfter().toInstant().getEpochSecond();
   }
 
-  private static void register(Metrics metrics, ClusterServices others) {
+  private static void register(Metrics metrics, PeerEndpoint peering) {
     metrics.histogram(
         "coffer_peer_call_seconds",
         "Latency of this node's calls to another node.",
         List.of("peer", "work"),
-        others.peering().calls()::times);
+        peering.calls()::times);
     metrics.gauge(
-        "coffer_peers_reachable",
-        "Other nodes that are not down.",
-        others.peering().table()::reached);
+        "coffer_peers_reachable", "Other nodes that are not down.", peering.table()::reached);
     metrics.counter(
         "coffer_zone_rejoins_total",
         "Times that this node had to join its zone's actor cluster again.",
         "reason",
-        others.peering().cluster()::rejoins);
+        peering.zone()::rejoins);
   }
 
-  private static LongSupplier healed(NodeComponents base, ToLongFunction<Progress> field) {
-    return () ->
-        base.others()
-            .map(ClusterServices::progress)
-            .or(() -> base.repair().flatMap(StandaloneHealing::healing).map(Healing::progress))
-            .map(field::applyAsLong)
-            .orElse(0L);
+  private static LongSupplier healed(OpenedStore store, ToLongFunction<Progress> field) {
+    return () -> store.role().healing().map(Healing::progress).map(field::applyAsLong).orElse(0L);
   }
 }

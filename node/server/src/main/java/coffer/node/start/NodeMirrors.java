@@ -1,6 +1,5 @@
 package coffer.node.start;
 
-import coffer.node.folder.mirror.Home;
 import coffer.node.folder.mirror.MirrorDrive;
 import coffer.node.folder.mirror.MirrorDrive.Use;
 import coffer.node.folder.mirror.Mirrors;
@@ -9,25 +8,18 @@ import coffer.node.index.checkpoint.MirroredGroup;
 import coffer.node.peer.placement.Scope;
 import coffer.node.storage.drive.DriveStatus;
 import coffer.node.storage.drive.Drives;
-import coffer.worker.Workers;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Consumer;
 
 /** The start of a standalone node's {@link Mirrors}. */
 final class NodeMirrors {
   private NodeMirrors() {}
 
   /** Blocks. */
-  static Mirrors start(
-      Home home,
-      IndexNode index,
-      Drives drives,
-      Workers workers,
-      Consumer<Mirrors.Departure> restart) {
+  static Mirrors start(LockedFolder folder, IndexNode index, Drives drives) {
     var mirrors =
         Mirrors.start(
-            home,
+            folder.home(),
             new Mirrors.Source(
                 index.replicas().stream()
                     .map(replica -> new MirroredGroup(replica.log(), replica.rows()))
@@ -35,8 +27,8 @@ final class NodeMirrors {
                 index.backup().unbound(),
                 () -> inOrderOfChoice(drives),
                 () -> wanted(index, drives),
-                restart),
-            workers);
+                folder.run()::restartFromMirror),
+            folder.run().workers());
     drives.onChange(mirrors::wake);
     mirrors.wake();
     return mirrors;

@@ -1,7 +1,6 @@
 package coffer.node.start;
 
 import coffer.iam.record.AccountQuota;
-import coffer.iam.record.AccountUse;
 import coffer.node.index.IndexNode;
 import coffer.node.index.quota.Quotas;
 import coffer.store.account.Accounts;
@@ -27,10 +26,6 @@ final class NodeQuotas {
   static void start(IndexNode index, ReplicatedAccounts accounts, Workers tasks) {
     var quotas = index.index().quotas();
     quotas.start(new NodeQuotas(accounts)::current);
-    accounts
-        .directory()
-        .countUseWith(
-            id -> quotas.useOfAccount(id).map(use -> new AccountUse(use.bytes(), use.objects())));
     if (index.members().isPresent()) {
       tasks.every(Quotas.ZONE_INTERVAL, "use of accounts in other zones", quotas::askZones);
     }

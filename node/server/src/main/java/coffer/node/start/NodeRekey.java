@@ -1,11 +1,10 @@
 package coffer.node.start;
 
+import coffer.admin.AdminApi;
 import coffer.admin.AdminException;
-import coffer.kms.rootkey.RootKey;
 import coffer.node.cluster.authority.AuthorityRotation;
 import coffer.node.cluster.authority.RotationRequest;
 import coffer.node.cluster.credentials.Rotation;
-import coffer.node.config.NodeConfiguration;
 import coffer.node.rekey.LeakedKeys;
 import coffer.node.rekey.NodeSteps;
 import coffer.node.rekey.RekeyEvent;
@@ -13,7 +12,6 @@ import coffer.node.rekey.RekeyEvent.Kind;
 import coffer.node.rekey.RekeyRoutes;
 import coffer.node.rekey.RootSecrets;
 import coffer.node.rekey.SameReaders;
-import coffer.node.storage.quarantine.Quarantine;
 import coffer.policy.PolicyDocument;
 import java.util.List;
 import java.util.Map;
@@ -21,35 +19,29 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Assembles the operations that close a leak. */
-record NodeRekey(
-    NodeConfiguration settings,
-    NodeComponents base,
-    KeyServices keys,
-    RootKey rootKey,
-    AuthorityRotation authority,
-    Quarantine quarantine) {
-  void serve(Optional<NodeSteps.ObjectServices> objects) {
-    var ring = base.index().keyRing();
-    var kms = keys.dependencies().kms();
+record NodeRekey(OpenedStore store, KeyServices keys, AuthorityRotation authority) {
+  void addTo(AdminApi api, Optional<NodeSteps.ObjectServices> objects) {
+    var ring = store.index().keyRing();
+    var kms = keys.kms();
     var leakedKeys =
         new LeakedKeys(
             ring, kms.forS3(), kms.retirement(), new SameReaders(ring, configuredPolicies()));
     RekeyRoutes.addTo(
-        keys.dependencies().admin(),
+        api,
         new NodeSteps(
-            base.index(),
+            store.index(),
             leakedKeys,
             objects,
-            base.disk(),
-            quarantine,
-            rootKey,
-            base.time().dates()),
+            store.drives(),
+            store.quarantine(),
+            store.folder().rootKey(),
+            store.time().dates()),
         new RootSecrets(ring, this::renewCredentials, this::renewAuthority));
   }
 
   private Map<String, List<PolicyDocument>> configuredPolicies() {
     var policies = new TreeMap<String, List<PolicyDocument>>();
-    for (var account : settings.accounts()) {
+    for (var account : store.settings().accounts()) {
       account
           .users()
           .forEach(
@@ -62,7 +54,7 @@ record NodeRekey(
   }
 
   private RekeyEvent renewCredentials() {
-    if (settings.rootCredentials().isPresent()) {
+    if (store.settings().rootCredentials().isPresent()) {
       return Kind.STEP.of("the root credentials stay, since they come from the environment");
     }
     return switch (keys.rotateRootCredentials()) {
@@ -81,7 +73,7 @@ record NodeRekey(
     }
     // The first call may only finish a rotation that began under the old root key.
     for (int rotations = 0;
-        !report.complete() || !report.rootKey().equals(rootKey.fingerprint());
+        !report.complete() || !report.rootKey().equals(store.folder().rootKey().fingerprint());
         rotations++) {
       if (rotations == 2) {
         throw AdminException.unavailable(

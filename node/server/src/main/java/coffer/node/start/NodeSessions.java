@@ -14,32 +14,24 @@ import coffer.store.Failure;
 import coffer.store.StoreException;
 import coffer.store.session.RevocationRows;
 import coffer.store.session.Sessions;
-import java.time.Clock;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 
 /** The assembly of a node's {@link Sessions}, with its view of the other nodes. */
 record NodeSessions(IndexNode index, Members members, PeerCalls calls, SessionNode own)
     implements ShardedSessions.Nodes {
   private static final CompletionStage<Void> DONE = CompletableFuture.completedStage(null);
 
-  static Sessions start(NodeComponents base, RevocationRows revocations, Clock clock) {
-    var others = base.others();
-    // A standalone node replays its log before it serves.
-    Supplier<CompletionStage<Void>> flush = () -> others.map(ClusterServices::flushed).orElse(DONE);
-    var own = new LocalSessions(base.buckets(), revocations, flush, clock);
-    var peering = others.map(ClusterServices::peering);
-    peering.ifPresent(of -> of.server().serve(RemoteSessions.responders(own)));
-    var calls =
-        new DispatchedPeerCalls(
-            peering.<PeerCalls>map(PeerEndpoint::calls).orElse(PeerCalls.NONE),
-            base.system().executionContext());
+  static Sessions start(OpenedStore store, RevocationRows revocations) {
+    var role = store.role();
+    var own = new LocalSessions(store.buckets(), revocations, role::flushRegion, store.clock());
+    role.answer(RemoteSessions.responders(own));
+    var calls = new DispatchedPeerCalls(role.calls(), store.system().executionContext());
     return new ShardedSessions(
-        own, new NodeSessions(base.index(), base.index().view(), calls, own));
+        own, new NodeSessions(store.index(), store.index().view(), calls, own));
   }
 
   @Override

@@ -5,12 +5,12 @@ import coffer.node.config.DataFolder;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.StartException;
 import coffer.node.start.Node.Started;
+import coffer.stage.Reason;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,28 +25,52 @@ public final class NodeSupervisor implements AutoCloseable {
   private static final int ATTEMPTS = 10;
   private static final Duration PAUSE = Duration.ofSeconds(3);
 
-  private final Clock clock;
-  private final Consumer<String> onFenced;
+  /** Why a node cannot go on in its process. */
+  public enum Cause {
+    /** It was removed from its cluster, and each request that it still acknowledges is lost. */
+    FENCED,
+    /** Another folder has taken the place of its own, which an orderly stop would damage. */
+    DISPLACED,
+    /** All attempts to start it again have failed. */
+    CANNOT_RESTART
+  }
+
+  /** The end of a node that cannot go on. */
+  @FunctionalInterface
+  public interface Exit {
+    /** Ends the process at once, for a node that has it to itself. */
+    Exit HALT =
+        (cause, reason) -> {
+          // The log has the other reasons already.
+          if (cause == Cause.FENCED) {
+            System.err.println("coffer: " + reason);
+          }
+          Runtime.getRuntime().halt(1);
+        };
+
+    /** If it returns, a displaced node runs on, and any other is closed for good. */
+    void exit(Cause cause, String reason);
+  }
+
+  private final Platform platform;
+  private final Exit exit;
   private final AtomicBoolean restarting = new AtomicBoolean();
   private volatile Path data;
+
+  @GuardedBy("this")
   private NodeConfiguration configuration;
+
+  @GuardedBy("this")
   private Optional<Node> node = Optional.empty();
+
   private volatile boolean closed;
   private volatile boolean standalone;
 
-  /** Supervises a node that has the process to itself, and ends the process if it is fenced. */
-  public NodeSupervisor(NodeConfiguration configuration, Clock clock) {
-    this(configuration, clock, NodeSupervisor::exit);
-  }
-
-  /**
-   * @param onFenced gets the reason why the running node must stop for good; if it returns, the
-   *     node is closed
-   */
-  public NodeSupervisor(NodeConfiguration configuration, Clock clock, Consumer<String> onFenced) {
-    this.onFenced = onFenced;
+  /** Several supervisors can share a process if none of their exits ends it. */
+  public NodeSupervisor(NodeConfiguration configuration, Platform platform, Exit exit) {
     this.configuration = configuration;
-    this.clock = clock;
+    this.platform = platform;
+    this.exit = exit;
     data = configuration.data();
   }
 
@@ -55,11 +79,16 @@ public final class NodeSupervisor implements AutoCloseable {
    * full or read-only.
    */
   public synchronized Started start() {
+    Runnable displaced =
+        () -> exit.exit(Cause.DISPLACED, "another folder has taken the place of " + data);
     return supervise(
         Node.start(
-            configuration, clock, this::restart, () -> Runtime.getRuntime().halt(1), () -> closed));
+            configuration,
+            platform,
+            new Supervision(this::restart, displaced, () -> closed, true)));
   }
 
+  @GuardedBy("this")
   private Started supervise(Started started) {
     data = started.node().folder();
     node = Optional.of(started.node());
@@ -73,7 +102,7 @@ public final class NodeSupervisor implements AutoCloseable {
    * Asks for a restart. It never waits for a stop or a start, which may be waiting for its caller.
    */
   void restart() {
-    fencing().ifPresent(onFenced);
+    fencing().ifPresent(reason -> exit.exit(Cause.FENCED, reason));
     if (!closed && restarting.compareAndSet(false, true)) {
       // A non-daemon thread, which keeps the process alive.
       Thread.ofPlatform().daemon(false).name("coffer-restart").start(this::startAgain);
@@ -105,29 +134,25 @@ public final class NodeSupervisor implements AutoCloseable {
    * Starts the node, which may fail at first on a busy machine, for example because the port is
    * still in use.
    */
+  @GuardedBy("this")
   private boolean started(int attempt) {
     try {
-      supervise(node.orElseThrow().startAgain(configuration, () -> closed));
+      supervise(node.orElseThrow().startAgain(configuration));
       return true;
     } catch (RuntimeException failed) {
       var fencing = fencing();
       if (fencing.isPresent()) {
-        onFenced.accept(fencing.get());
+        exit.exit(Cause.FENCED, fencing.get());
         closed = true;
         return false;
       }
       LOG.error("cannot restart the node, attempt {}", attempt, failed);
       if (attempt == ATTEMPTS) {
-        Runtime.getRuntime().halt(1);
+        exit.exit(Cause.CANNOT_RESTART, Reason.of(failed));
+        closed = true;
       }
       return false;
     }
-  }
-
-  /** At once: each request that a fenced node still acknowledges is lost. */
-  private static void exit(String reason) {
-    System.err.println("coffer: " + reason);
-    Runtime.getRuntime().halt(1);
   }
 
   /** Why the node must not run, if it is fenced. */

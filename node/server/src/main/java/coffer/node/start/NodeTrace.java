@@ -18,7 +18,8 @@ record NodeTrace(Tracer tracer) implements ExchangeListener {
   private static final int TEXT_CHARS_MAX = 1024;
 
   /** Adds the operations to the API, and returns the listener for the S3 port. */
-  static NodeTrace addTo(AdminApi api, NodeComponents base, String nodeId) {
+  static NodeTrace addTo(AdminApi api, OpenedStore store) {
+    var nodeId = store.data().nodeId();
     var tracer = new Tracer(nodeId, System::nanoTime);
     TraceRoutes.addTo(
         api,
@@ -26,8 +27,10 @@ record NodeTrace(Tracer tracer) implements ExchangeListener {
         () ->
             LatencyReport.Node.of(
                 nodeId,
-                base.disk().times(),
-                base.others().map(others -> others.peering().calls().times()).orElse(Map.of())));
+                store.drives().times(),
+                store.role() instanceof MemberRole member
+                    ? member.peering().calls().times()
+                    : Map.of()));
     return new NodeTrace(tracer);
   }
 

@@ -1,6 +1,6 @@
 package coffer.node.start;
 
-import coffer.node.cluster.ZoneCluster;
+import coffer.node.cluster.ZoneActors;
 import coffer.node.cluster.discovery.Discovery;
 import coffer.node.cluster.discovery.Greetings;
 import coffer.node.cluster.presence.PeerTable;
@@ -15,12 +15,13 @@ import coffer.node.folder.part.Part;
 import coffer.node.index.Announcement;
 import coffer.node.index.IndexNode;
 import coffer.node.index.log.LogPeer;
-import coffer.node.index.log.PeerTransport;
+import coffer.node.index.log.RaftTransport;
 import coffer.node.index.log.raft.RatisServer;
 import coffer.node.peer.AddressBook;
 import coffer.node.peer.HttpPeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerGate;
+import coffer.node.peer.PeerNetwork;
 import coffer.node.peer.PeerServer;
 import coffer.node.peer.RevocableTls;
 import coffer.node.peer.RoutineCalls;
@@ -64,90 +65,43 @@ final class PeerEndpoint implements AutoCloseable {
   private final Fence fence;
   private final long keptLogBytes;
   private final NodeTls tls;
-  private final ZoneCluster cluster;
+  private final PeerNetwork network;
+  private final ZoneActors zone;
   private final HttpPeerCalls calls;
   private final PeerServer server;
   private final PeerTable table = new PeerTable(System::nanoTime);
   private final AddressBook book;
-  private final ClusterLevel level;
+  private final ClusterLevel level = new ClusterLevel();
+  private final PeerGate gate;
   private final Greetings greetings;
   private final Discovery discovery;
   private volatile Member self;
+
+  /** Only the thread of the start uses it. */
   private Place place;
 
   private PeerEndpoint(
-      DataFolder folder,
-      Fence fence,
-      NodeTls tls,
-      ZoneCluster cluster,
-      HttpPeerCalls calls,
-      PeerServer server,
-      Member self,
-      Place place,
-      AddressBook book,
-      ClusterLevel level,
-      Optional<ClusterSettings.Join> contact,
-      long keptLogBytes) {
-    this.keptLogBytes = keptLogBytes;
-    this.folder = folder;
-    this.fence = fence;
-    this.tls = tls;
-    this.cluster = cluster;
-    this.calls = calls;
-    this.server = server;
-    this.self = self;
-    this.place = place;
+      OpenedFolder opened, ClusterAuthority authority, AddressBook book, Executor requests) {
+    var settings = opened.settings();
+    var ports = opened.run().platform().ports();
     this.book = book;
-    this.level = level;
-    greetings = new Greetings(self, book, calls, tls);
-    discovery = new Discovery(greetings, book, contact);
-  }
+    folder = opened.data();
+    fence = opened.fence();
+    keptLogBytes = settings.upkeep().keptLogBytes();
+    network = ports.peers();
+    gate = new PeerGate(fence::shutsOut, book.rosters()::excludes, level::isOutdated);
 
-  /**
-   * Opens the port between nodes, and that of the zone's actor cluster.
-   *
-   * @param taken the members of the cluster that the node has just joined, if so
-   * @param requests the threads of requests
-   */
-  static PeerEndpoint start(
-      NodeConfiguration settings,
-      DataFolder folder,
-      Fence fence,
-      ClusterAuthority authority,
-      Optional<List<Member>> taken,
-      Executor requests,
-      Workers workers) {
     var kept = folder.place();
-    var book = new AddressBook(taken.orElseGet(folder::peers));
-    if (kept.isEmpty()
-        && taken.isEmpty()
-        && !book.listed().isEmpty()
-        && book.byId(folder.nodeId()).isEmpty()) {
-      throw new StartException(
-          "the data folder %s has not finished joining its cluster: start it with --join again"
-              .formatted(folder.path()));
-    }
     var address = address(settings, kept);
     var host = address.getHostString();
     int port = address.getPort();
-    var name = new NodeName(folder.clusterId(), settings.zone(), folder.nodeId());
-    var tls = new NodeTls(authority, name, List.of(host));
-    var level = new ClusterLevel();
-    var gate = gate(fence, book, level);
-    var cluster = ZoneCluster.start(settings.zone(), host, port + 2, tls, gate, requests);
-    PeerServer server;
-    try {
-      server = PeerServer.bind(tls, host, port);
-    } catch (IOException failed) {
-      cluster.close();
-      throw ListenFailure.of(host, port, failed);
-    }
-    server.guard(gate);
-    server.serve(fence.responder());
-    // Before the index runs: a member that was refused for its release must be seen upgraded.
-    server.serve(LevelCalls.responders());
+    tls =
+        new NodeTls(
+            authority,
+            new NodeName(folder.clusterId(), settings.zone(), folder.nodeId()),
+            List.of(host));
     var url = (settings.tls() ? "https://" : "http://") + settings.host() + ":" + settings.port();
-    var self =
+    self =
         new Member(
             folder.nodeId(),
             settings.zone(),
@@ -157,33 +111,51 @@ final class PeerEndpoint implements AutoCloseable {
             Member.State.ACTIVE,
             url);
     book.found(self);
-    var founded =
+    boolean founds = opened.joined().isEmpty();
+    place =
         new Place(
             host,
             port,
-            kept.map(Place::foundsRegion).orElse(taken.isEmpty()),
-            kept.map(Place::foundsZone).orElse(taken.isEmpty()));
-    var peering =
-        new PeerEndpoint(
-            folder,
-            fence,
-            tls,
-            cluster,
-            new HttpPeerCalls(tls, workers),
-            server,
-            self,
-            founded,
-            book,
-            level,
-            settings.cluster().flatMap(ClusterSettings::join).filter(_ -> taken.isEmpty()),
-            settings.upkeep().keptLogBytes());
-    server.serve(peering.greetings.responder());
-    peering.calls.guard(gate);
-    return peering;
+            kept.map(Place::foundsRegion).orElse(founds),
+            kept.map(Place::foundsZone).orElse(founds));
+
+    zone = ports.openZone(settings.zone(), host, port + 2, tls, gate, requests);
+    try {
+      server = PeerServer.bind(network, tls, gate, host, port);
+    } catch (IOException failed) {
+      zone.close();
+      throw ListenFailure.of(host, port, failed);
+    }
+    calls = new HttpPeerCalls(network, tls, gate, opened.run().workers());
+    greetings = new Greetings(self, book, calls, network, tls);
+    // A node that has just joined knows the members, and needs no contact to find them.
+    var contact =
+        settings.cluster().flatMap(ClusterSettings::join).filter(_ -> opened.joined().isEmpty());
+    discovery = new Discovery(greetings, book, contact);
   }
 
-  private static PeerGate gate(Fence fence, AddressBook book, ClusterLevel level) {
-    return new PeerGate(fence::shutsOut, book.rosters()::excludes, level::isOutdated);
+  /**
+   * Opens the port between nodes, and that of the zone's actor cluster.
+   *
+   * @param requests the threads of requests
+   */
+  static PeerEndpoint start(OpenedFolder opened, ClusterAuthority authority, Executor requests) {
+    var folder = opened.data();
+    var book = new AddressBook(opened.joined().orElseGet(folder::peers));
+    if (folder.place().isEmpty()
+        && opened.joined().isEmpty()
+        && !book.listed().isEmpty()
+        && book.byId(folder.nodeId()).isEmpty()) {
+      throw new StartException(
+          "the data folder %s has not finished joining its cluster: start it with --join again"
+              .formatted(folder.path()));
+    }
+    var peering = new PeerEndpoint(opened, authority, book, requests);
+    peering.server.serve(opened.fence().responder());
+    // Before the index runs: a member that was refused for its release must be seen upgraded.
+    peering.server.serve(LevelCalls.responders());
+    peering.server.serve(peering.greetings.responder());
+    return peering;
   }
 
   /**
@@ -379,10 +351,11 @@ final class PeerEndpoint implements AutoCloseable {
 
   IndexNode.Cluster indexSettings() {
     var transport =
-        new PeerTransport(
+        new RaftTransport(
             new InetSocketAddress(self.host(), self.raftPort()),
-            RevocableTls.ofMembers(tls, gate(fence, book, level)),
-            peer -> book.byRaftPeer(peer).map(at -> new LogPeer(peer, at.host(), at.raftPort())));
+            RevocableTls.ofMembers(tls, gate),
+            peer -> book.byRaftPeer(peer).map(at -> new LogPeer(peer, at.host(), at.raftPort())),
+            network);
     return new IndexNode.Cluster(
         transport,
         calls,
@@ -394,8 +367,12 @@ final class PeerEndpoint implements AutoCloseable {
         keptLogBytes);
   }
 
-  ZoneCluster cluster() {
-    return cluster;
+  ZoneActors zone() {
+    return zone;
+  }
+
+  PeerNetwork network() {
+    return network;
   }
 
   HttpPeerCalls calls() {

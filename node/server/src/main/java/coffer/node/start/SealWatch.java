@@ -4,10 +4,10 @@ import coffer.kms.rootkey.OutsideSeal;
 import coffer.kms.rootkey.RootKeys;
 import coffer.node.folder.mirror.Mirrors;
 import coffer.worker.Worker;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
@@ -21,28 +21,25 @@ final class SealWatch implements AutoCloseable {
       Duration.ofMillis(Long.getLong("coffer.seal.check.ms", 60_000));
 
   private final OutsideSeal seal;
-  private final BooleanSupplier isLastStop;
+  private final NodeRun run;
   private final Worker worker;
+
+  @GuardedBy("this")
   private boolean closed;
 
   /**
    * @param mirrors empty for a node without any
-   * @param isLastStop whether the next start will have to unseal the key, and there is time to look
    */
-  SealWatch(
-      OutsideSeal seal,
-      OpenedFolder opened,
-      Optional<Mirrors> mirrors,
-      BooleanSupplier isLastStop) {
+  SealWatch(OutsideSeal seal, OpenedFolder opened, Optional<Mirrors> mirrors) {
     this.seal = seal;
-    this.isLastStop = isLastStop;
+    run = opened.run();
     Consumer<Runnable> writer =
         write ->
             mirrors.ifPresentOrElse(
                 all -> all.changeSecrets(List.of(RootKeys.WRAPPED_FILE), () -> whileOpen(write)),
                 () -> whileOpen(write));
-    seal.watch(opened.folder().path(), Optional.of(writer).filter(_ -> !opened.isReadOnly()));
-    worker = opened.workers().every(INTERVAL, "check of the root key's seal", seal::check);
+    seal.watch(opened.data().path(), Optional.of(writer).filter(_ -> !opened.isReadOnly()));
+    worker = run.workers().every(INTERVAL, "check of the root key's seal", seal::check);
   }
 
   /** A slow call may return when the node has given up the lock of its folder. */
@@ -57,7 +54,8 @@ final class SealWatch implements AutoCloseable {
   @Override
   public void close() {
     worker.stop();
-    if (isLastStop.getAsBoolean()) {
+    // A node that restarts itself keeps its key, and has no time to look.
+    if (!run.isRestarting()) {
       seal.renew();
     }
     synchronized (this) {

@@ -26,7 +26,7 @@ final class SecretsReview {
   private static final Logger LOG = LoggerFactory.getLogger(SecretsReview.class);
 
   private final HostSecrets secrets;
-  private final NodeComponents base;
+  private final OpenedStore store;
   private final List<String> rootKeys;
   private final Supplier<Optional<Credentials>> generated;
   private final Optional<String> keyFileSystem;
@@ -35,21 +35,17 @@ final class SecretsReview {
   /**
    * @param generated the root credentials that work now, unless the environment has them
    */
-  SecretsReview(
-      HostSecrets secrets,
-      Path folder,
-      RootKey rootKey,
-      NodeComponents base,
-      Supplier<Optional<Credentials>> generated) {
-    this.secrets = secrets;
-    this.base = base;
+  SecretsReview(OpenedStore store, Supplier<Optional<Credentials>> generated) {
+    secrets = store.folder().secrets();
+    this.store = store;
     this.generated = generated;
-    rootKeys = rootKey.all().stream().map(RootKey::fingerprint).toList();
+    rootKeys = store.folder().rootKey().all().stream().map(RootKey::fingerprint).toList();
     keyFileSystem = secrets.keyFile().flatMap(SecretsReview::fileSystemOf);
     credentialsFileSystem =
         generated
             .get()
-            .flatMap(_ -> fileSystemOf(SecretLinks.target(RootCredentials.file(folder))));
+            .flatMap(
+                _ -> fileSystemOf(SecretLinks.target(RootCredentials.file(store.data().path()))));
     new SecretsStanding(List.of(), standing().exposed())
         .conditions()
         .forEach(condition -> LOG.warn("{} {}", condition.summary(), condition.next()));
@@ -64,20 +60,20 @@ final class SecretsReview {
   }
 
   SecretsStanding standing() {
-    var drives = base.disk().status().stream().map(DriveStatus::fileSystem).toList();
+    var drives = store.drives().status().stream().map(DriveStatus::fileSystem).toList();
     var exposed = secrets.exposed();
     return new SecretsStanding(
         names(
             keyFileSystem.filter(drives::contains).isPresent(),
             credentialsFileSystem.filter(drives::contains).isPresent()),
         names(
-            opensData(exposed, rootKeys, () -> new Runs(base.index().keyRing()).rekeyedTo()),
+            opensData(exposed, rootKeys, () -> new Runs(store.index().keyRing()).rekeyedTo()),
             !exposed.accessKeyId().isEmpty()
                 && generated
                     .get()
                     .filter(now -> now.accessKeyId().equals(exposed.accessKeyId()))
                     .isPresent()),
-        base.shares().filter(KeyShareKeeper::isKeyAtRisk).isPresent());
+        store.shares().filter(KeyShareKeeper::isKeyAtRisk).isPresent());
   }
 
   /**

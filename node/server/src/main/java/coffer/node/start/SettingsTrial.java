@@ -2,14 +2,11 @@ package coffer.node.start;
 
 import coffer.http.observe.accesslog.AccessLog;
 import coffer.node.config.AccessLogSettings;
-import coffer.node.config.DataFolder;
-import coffer.node.config.NodeConfiguration;
 import coffer.node.config.RootCredentials;
 import coffer.node.config.StartException;
 import coffer.stage.Reason;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.time.Clock;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -25,30 +22,32 @@ final class SettingsTrial {
   private SettingsTrial() {}
 
   /** Tries the settings for clients, and the ports between nodes if the node has any. */
-  static void run(
-      NodeConfiguration settings,
-      DataFolder folder,
-      Optional<InetSocketAddress> clusterAddress,
-      Clock clock) {
-    tryClientSettings(settings, folder, clock);
+  static void run(LockedFolder folder, Optional<InetSocketAddress> clusterAddress) {
+    tryClientSettings(folder);
     clusterAddress.ifPresent(
         first -> {
           for (int port = 0; port < CLUSTER_PORTS; port++) {
-            requireFree(first.getHostString(), first.getPort() + port);
+            folder
+                .run()
+                .platform()
+                .ports()
+                .requireFree(first.getHostString(), first.getPort() + port);
           }
         });
   }
 
   /** Tries the port for clients, the configured accounts and the access log. */
-  static void tryClientSettings(NodeConfiguration settings, DataFolder folder, Clock clock) {
-    requireFree(settings.host(), settings.port());
-    KeyServices.requireValidAccounts(
-        settings,
+  static void tryClientSettings(LockedFolder folder) {
+    var settings = folder.settings();
+    var platform = folder.run().platform();
+    platform.ports().requireFree(settings.host(), settings.port());
+    var root =
         settings
             .rootCredentials()
-            .or(() -> RootCredentials.saved(folder.path()))
-            .orElseGet(RootCredentials::generate));
-    settings.accessLog().ifPresent(log -> tryAccessLog(log, clock));
+            .or(() -> RootCredentials.saved(folder.data().path()))
+            .orElseGet(RootCredentials::generate);
+    var _ = ConfiguredAccounts.of(settings, root).identities();
+    settings.accessLog().ifPresent(log -> tryAccessLog(log, platform.clocks().wall()));
   }
 
   private static void tryAccessLog(AccessLogSettings log, Clock clock) {
@@ -56,15 +55,6 @@ final class SettingsTrial {
       new AccessLog(log.folder(), false, log.rotation(), clock).close();
     } catch (IOException failed) {
       throw new StartException("cannot open the access log: " + Reason.of(failed));
-    }
-  }
-
-  static void requireFree(String host, int port) {
-    try (var trial = new ServerSocket()) {
-      trial.setReuseAddress(true);
-      trial.bind(new InetSocketAddress(host, port));
-    } catch (IOException taken) {
-      throw ListenFailure.of(host, port, taken);
     }
   }
 }

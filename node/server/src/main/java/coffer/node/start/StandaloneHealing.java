@@ -5,6 +5,7 @@ import coffer.node.index.GroupRows;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.PeerCalls;
 import coffer.node.runtime.clock.SteadyClock;
+import coffer.node.runtime.pace.Pacing;
 import coffer.node.runtime.pace.Work;
 import coffer.node.storage.disk.DamageReports;
 import coffer.node.storage.disk.LocalBlobs;
@@ -13,6 +14,7 @@ import coffer.node.storage.repair.Healing;
 import coffer.node.storage.repair.HealingSettings;
 import coffer.node.storage.repair.LocalCopies;
 import coffer.worker.Worker;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.Optional;
 
 /**
@@ -23,17 +25,21 @@ final class StandaloneHealing implements DamageReports, AutoCloseable {
   private final OpenedFolder opened;
   private final IndexNode index;
   private final LocalBlobs disk;
+  private final Pacing pacing;
   private final LocalCopies copies;
   private volatile Optional<Healing> healing = Optional.empty();
   private final Worker starter;
+
+  @GuardedBy("this")
   private boolean closed;
 
-  StandaloneHealing(OpenedFolder opened, IndexNode index, LocalBlobs disk) {
+  StandaloneHealing(OpenedFolder opened, IndexNode index, LocalBlobs disk, Pacing pacing) {
+    this.pacing = pacing;
     this.opened = opened;
     this.index = index;
     this.disk = disk;
-    copies = new LocalCopies(disk, Optional.of(opened.settings().data()), opened.workers());
-    starter = opened.workers().onDemand("starting the repair", this::startIfLaidOut);
+    copies = new LocalCopies(disk, Optional.of(opened.settings().data()), opened.run().workers());
+    starter = opened.run().workers().onDemand("starting the repair", this::startIfLaidOut);
     index.events().onMap(starter::wake);
     startIfLaidOut();
   }
@@ -51,12 +57,13 @@ final class StandaloneHealing implements DamageReports, AutoCloseable {
                 index.view(),
                 GroupBlobLists.of(index),
                 copies,
-                opened.pacing().throttle(Work.REPAIR)),
+                pacing.throttle(Work.REPAIR),
+                _ -> false),
             HealingSettings.usual(),
-            SteadyClock.from(opened.clock()));
+            SteadyClock.from(opened.wallClock()));
     index.events().onBlob(started::appliedIn);
     index.events().onReload(started::requestComparison);
-    started.start(opened.workers());
+    started.start(opened.run().workers());
     healing = Optional.of(started);
   }
 

@@ -1,108 +1,122 @@
 package coffer.node.start;
 
-import coffer.node.backup.service.GarbageHold;
 import coffer.node.bucket.StandaloneBuckets;
+import coffer.node.cluster.health.StoredCopies;
 import coffer.node.cluster.presence.PeerState;
+import coffer.node.folder.mirror.Mirrors;
 import coffer.node.folder.part.StoreParts;
 import coffer.node.index.GroupRows;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.tls.ClusterAuthority;
+import coffer.node.runtime.pace.Pacing;
+import coffer.node.storage.drive.DriveStatus;
 import coffer.node.storage.drive.Drives;
-import coffer.node.storage.store.LayoutBlobStore;
+import coffer.node.storage.piece.ChunkCalls;
 import coffer.node.storage.write.MinRedundancy;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
-import org.apache.pekko.actor.typed.ActorSystem;
+import java.util.concurrent.atomic.AtomicReference;
 
-/**
- * The start of a standalone node, without a port for other nodes, a Pekko cluster or node
- * certificates.
- */
+/** The opening of a standalone node's store. */
 final class StandaloneStart {
-  private final OpenedFolder opened;
-  private final BiConsumer<String, AutoCloseable> stopWith;
-  private final CompletableFuture<Optional<ClusterAuthority>> certifying;
-  private final ActorSystem<?> system;
+  private StandaloneStart() {}
 
-  /**
-   * @param stopWith registers started services, to be stopped in reverse order
-   */
-  StandaloneStart(OpenedFolder opened, BiConsumer<String, AutoCloseable> stopWith) {
-    this.opened = opened;
-    this.stopWith = stopWith;
-    certifying =
+  private record IndexAndDrives(IndexNode index, Drives drives) {}
+
+  static OpenedStore open(OpenedFolder folder) {
+    var stops = folder.run().stops();
+    var certifying =
         CompletableFuture.supplyAsync(
-            () -> opened.settings().tls() ? Optional.of(opened.authority()) : Optional.empty(),
+            () ->
+                folder.settings().tls()
+                    ? Optional.of(folder.openAuthority())
+                    : Optional.<ClusterAuthority>empty(),
             StartupFutures.ASIDE);
-    var actors = LocalActorSystem.start(opened.settings().zone());
-    stopWith.accept("actor system", () -> LocalActorSystem.stop(actors));
-    system = actors;
+    var opening = StoreOpening.begin(folder);
+    var pacing = opening.pacing(Pacing.Peers.NONE);
+    var opened =
+        folder.storesObjects() && !folder.parts().mayLackChunks()
+            ? openSideBySide(opening, pacing)
+            : openInTurn(opening, pacing);
+    var index = opened.index();
+    var drives = opened.drives();
+
+    var layouts = opening.layouts(index, drives, PeerCalls.NONE, _ -> PeerState.UNJUDGED);
+    layouts.startAlone();
+    var repair = stops.add("repair", new StandaloneHealing(folder, index, drives, pacing));
+    var buckets = StandaloneBuckets.start(opening.system(), index.index(), folder.wallClock());
+    var authority = StartupFutures.on(certifying);
+    var shares = NodeKeyShares.start(folder, index, drives);
+
+    var lastDrives = new AtomicReference<List<Path>>(List.of());
+    var mirrors = Optional.<Mirrors>empty();
+    if (!folder.isReadOnly()) {
+      opening.protectFolder(index, drives, authority.isPresent());
+      mirrors =
+          Optional.of(stops.add("mirrors", NodeMirrors.start(folder.locked(), index, drives)));
+      stops.addStep("list of the drives", () -> lastDrives.set(inService(drives)));
+    }
+    var blobs =
+        opening.blobs(index, drives, ChunkCalls.none(), repair, minRedundancy(folder, mirrors));
+    return new OpenedStore(
+        folder,
+        opening.system(),
+        index,
+        buckets,
+        drives,
+        blobs,
+        layouts,
+        StoredCopies.ofStandalone(index, drives, repair.copies()),
+        opening.quarantine(index, drives),
+        pacing,
+        shares,
+        new StandaloneRole(index.view(), authority, mirrors, repair, lastDrives));
   }
 
-  NodeComponents start() {
-    if (!opened.settings().s3() || opened.parts().mayLackChunks()) {
-      var index = index();
-      return components(index, stopped(opened.drives(system, true, () -> requireChunks(index))));
-    }
-    var opening =
-        CompletableFuture.supplyAsync(
-            () -> opened.drives(system, true, () -> {}), StartupFutures.ASIDE);
+  /** The usual and faster way, for a folder that is known to have its chunks. */
+  private static IndexAndDrives openSideBySide(StoreOpening opening, Pacing pacing) {
+    var stops = opening.folder().run().stops();
+    var aside =
+        CompletableFuture.supplyAsync(() -> opening.drives(pacing, () -> {}), StartupFutures.ASIDE);
     IndexNode index;
-    Drives disk;
+    Drives drives;
     try {
-      index = index();
+      index = stops.add("index", opening.index(Optional.empty()));
     } finally {
-      // Registered, and thus closed, even if the index failed to open.
-      disk = stopped(StartupFutures.on(opening));
+      // The drives are closed again even if the index has failed to open.
+      drives = stops.addHolderOfDrives("chunk store", StartupFutures.on(aside));
     }
-    return components(index, disk);
+    return new IndexAndDrives(index, drives);
   }
 
-  private IndexNode index() {
-    var index = opened.index(system, Optional.empty());
-    stopWith.accept("index", index);
-    return index;
+  /** Opens the index first, since only that knows whether a missing chunk store may be created. */
+  private static IndexAndDrives openInTurn(StoreOpening opening, Pacing pacing) {
+    var stops = opening.folder().run().stops();
+    var index = stops.add("index", opening.index(Optional.empty()));
+    var drives = opening.drives(pacing, () -> requireChunks(opening.folder().parts(), index));
+    return new IndexAndDrives(index, stops.addHolderOfDrives("chunk store", drives));
   }
 
-  /** Allows a new chunk store only if the index refers to no blob. */
-  private void requireChunks(IndexNode index) {
-    var parts = opened.parts();
+  private static void requireChunks(StoreParts parts, IndexNode index) {
     if (parts.mayLackChunks() && GroupRows.of(index).stream().anyMatch(GroupRows::hasBlobs)) {
       throw parts.refusal(List.of(StoreParts.NO_CHUNKS));
     }
   }
 
-  private Drives stopped(Drives disk) {
-    stopWith.accept("chunk store", disk);
-    return disk;
+  private static MinRedundancy minRedundancy(OpenedFolder folder, Optional<Mirrors> mirrors) {
+    int spare = folder.settings().upkeep().minRedundancy();
+    return mirrors
+        .map(all -> new MinRedundancy(spare, () -> all.status().current().size()))
+        .orElseGet(() -> new MinRedundancy(spare));
   }
 
-  private NodeComponents components(IndexNode index, Drives disk) {
-    var layouts = opened.layouts(index, disk, PeerCalls.NONE, _ -> PeerState.UNJUDGED);
-    stopWith.accept("layouts", layouts);
-    layouts.startAlone();
-    var repair = new StandaloneHealing(opened, index, disk);
-    stopWith.accept("repair", repair);
-    return new NodeComponents(
-        system,
-        StandaloneBuckets.start(system, index.index(), opened.clock()),
-        index,
-        disk,
-        LayoutBlobStore.standalone(
-            disk,
-            index.view(),
-            repair,
-            new MinRedundancy(opened.settings().upkeep().minRedundancy())),
-        StartupFutures.on(certifying),
-        Optional.empty(),
-        Optional.of(repair),
-        layouts,
-        NodeKeyShares.start(opened, index, disk, stopWith),
-        new GarbageHold(),
-        opened.time(),
-        opened.workers());
+  private static List<Path> inService(Drives drives) {
+    return drives.status().stream()
+        .filter(drive -> drive.state().inService())
+        .map(DriveStatus::path)
+        .toList();
   }
 }

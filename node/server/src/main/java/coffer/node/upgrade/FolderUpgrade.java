@@ -3,6 +3,7 @@ package coffer.node.upgrade;
 import coffer.kms.rootkey.RootKey;
 import coffer.node.config.DataFolder;
 import coffer.node.peer.HttpPeerCalls;
+import coffer.node.peer.PeerNetwork;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.peer.tls.NodeName;
 import coffer.node.peer.tls.NodeTls;
@@ -23,6 +24,7 @@ public record FolderUpgrade(
     RootKey rootKey,
     String zone,
     Optional<InetSocketAddress> clusterAddress,
+    PeerNetwork network,
     Clock clock) {
 
   /**
@@ -46,7 +48,7 @@ public record FolderUpgrade(
         folder.peers().stream().filter(node -> !node.nodeId().equals(name.node())).toList();
     if (!others.isEmpty()) {
       var authority = ClusterAuthority.open(DataFolder.tls(folder.path()), rootKey, clock);
-      try (var calls = new HttpPeerCalls(new NodeTls(authority, name, List.of(host)))) {
+      try (var calls = new HttpPeerCalls(network, new NodeTls(authority, name, List.of(host)))) {
         PeerReleases.requireSupported(
             others,
             calls,

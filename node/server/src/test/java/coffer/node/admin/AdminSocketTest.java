@@ -10,6 +10,7 @@ import coffer.admin.AdminNode;
 import coffer.admin.AdminNodes;
 import coffer.admin.AdminRecord;
 import coffer.admin.AdminRoute;
+import coffer.node.peer.FolderSocket;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +64,7 @@ final class AdminSocketTest {
             ended.countDown();
           }
         });
-    socket = AdminSocket.listen(data, api).orElseThrow();
+    socket = AdminSocket.listen(data, api, FolderSocket::listen).orElseThrow();
     client = AdminClient.ofFolder(data);
   }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.admin.AdminApi;
 import coffer.admin.AdminException;
 import coffer.admin.AdminRoute;
+import coffer.node.peer.FolderSocket;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerNode;
@@ -45,7 +46,7 @@ final class PeerForwardingTest {
     far = new PeerNode(authority, "n2");
     nearApi = api(near);
     farApi = api(far);
-    socket = AdminSocket.listen(folder, nearApi).orElseThrow();
+    socket = AdminSocket.listen(folder, nearApi, FolderSocket::listen).orElseThrow();
     client = AdminClient.ofFolder(folder).on("n2");
   }
 

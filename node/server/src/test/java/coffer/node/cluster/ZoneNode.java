@@ -7,6 +7,7 @@ import coffer.node.peer.HttpPeerCalls;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerGate;
+import coffer.node.peer.PeerNetwork;
 import coffer.node.peer.PeerNode;
 import coffer.node.peer.PeerServer;
 import coffer.node.peer.tls.ClusterAuthority;
@@ -71,8 +72,8 @@ final class ZoneNode implements AutoCloseable {
             tls,
             new PeerGate(_ -> false, removed::contains, _ -> false),
             Runnable::run);
-    server = PeerServer.bind(tls, member.host(), member.port());
-    calls = new HttpPeerCalls(tls);
+    server = PeerServer.bind(PeerNetwork.SOCKETS, tls, PeerGate.OPEN, member.host(), member.port());
+    calls = new HttpPeerCalls(PeerNetwork.SOCKETS, tls);
     cluster.startBuckets(new ZoneSystem.Buckets(index(), Clock.systemUTC(), bucketIdle));
   }
 

@@ -9,6 +9,7 @@ import coffer.node.admin.AdminSocket;
 import coffer.node.admin.CredentialRoutes;
 import coffer.node.admin.PeerForwarding;
 import coffer.node.cluster.credentials.Rotation;
+import coffer.node.peer.FolderSocket;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerNode;
@@ -43,7 +44,7 @@ final class KeyConfirmationTest {
         var far = new PeerNode(authority, "n2");
         var nearApi = api(near, List.of(near.member(), far.member()));
         var farApi = api(far, List.of(near.member(), far.member()));
-        var _ = AdminSocket.listen(folder, nearApi).orElseThrow();
+        var _ = AdminSocket.listen(folder, nearApi, FolderSocket::listen).orElseThrow();
         var client = AdminClient.ofFolder(folder)) {
       assertFalse(rotatesEverywhere(client), "the peer is starting");
 

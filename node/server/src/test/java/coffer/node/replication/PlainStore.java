@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import coffer.node.client.copy.CopyHeaders;
 import coffer.node.runtime.pace.Throttle;
+import coffer.outbound.TargetNetwork;
 import coffer.store.event.Bound;
 import coffer.store.event.Site;
 import coffer.store.replication.Revision;
@@ -69,7 +70,7 @@ final class PlainStore implements AutoCloseable {
             Bound.USUAL,
             requiresEncryption,
             Map.of());
-    return new Link(site, "secret", Throttle.NONE, _ -> false);
+    return new Link(site, "secret", TargetNetwork.OPEN, Throttle.NONE, _ -> false);
   }
 
   private void handle(HttpExchange exchange) throws IOException {

@@ -13,7 +13,6 @@ import coffer.node.backup.service.NodeSecrets;
 import coffer.node.config.DataFolder;
 import coffer.node.config.ExposedSecrets;
 import coffer.node.config.NodeConfiguration;
-import coffer.node.config.OffsetClock;
 import coffer.node.config.StartException;
 import coffer.node.folder.host.HostSecrets;
 import coffer.node.start.Node;
@@ -74,7 +73,7 @@ public final class FolderRestore {
   private void noteCopy() throws IOException {
     if (copy.isPresent()) {
       var file = copy.get().toAbsolutePath().toString();
-      var now = OffsetClock.system().instant().toString();
+      var now = Clock.systemUTC().instant().toString();
       KeyExports.note(data, new KeyExports.Export(manifest.fingerprint(), file, now));
     }
   }

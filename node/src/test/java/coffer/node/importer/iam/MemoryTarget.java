@@ -5,6 +5,7 @@ import coffer.iam.IamException;
 import coffer.iam.directory.IamDirectory;
 import coffer.iam.operation.Fields;
 import coffer.iam.operation.IamCall;
+import coffer.iam.operation.IamHosts;
 import coffer.iam.operation.IamParameters;
 import coffer.iam.operation.IamService;
 import coffer.iam.operation.KeyImportHost;
@@ -40,16 +41,13 @@ final class MemoryTarget {
           UserPolicies::check,
           new SecureRandom(),
           Clock.systemUTC(),
-          "us-east-1");
+          "us-east-1",
+          IamHosts.withoutS3(new KeyImportHost(ACCOUNT, _ -> false)));
   final ReplicatedIdentities identities =
       new ReplicatedIdentities(
           new ConfiguredIdentities(List.of()),
           iam,
           new KeyUses(ring, iam.directory(), Clock.systemUTC(), "us-east-1"));
-
-  MemoryTarget() {
-    iam.importKeysWith(new KeyImportHost(ACCOUNT, id -> false));
-  }
 
   XmlElement call(String action, Map<String, String> parameters) {
     if (action.equals("GetCallerIdentity")) {

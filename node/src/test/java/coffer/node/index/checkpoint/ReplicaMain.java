@@ -5,12 +5,13 @@ import coffer.node.index.database.RowCache;
 import coffer.node.index.log.LogGroup;
 import coffer.node.index.log.LogMembers;
 import coffer.node.index.log.LogPeer;
-import coffer.node.index.log.PeerTransport;
+import coffer.node.index.log.RaftTransport;
 import coffer.node.index.log.ReplicatedLog;
 import coffer.node.index.log.VoterTerms;
 import coffer.node.index.log.raft.RatisServer;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerNode;
+import coffer.node.runtime.DiskAccess;
 import coffer.worker.Workers;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -70,10 +71,15 @@ final class ReplicaMain {
       group = new LogGroup(rows, group.founder(), group.snapshots(), group.terms());
     }
     var transport =
-        new PeerTransport(new InetSocketAddress("127.0.0.1", raftPort), peer.tls().context());
+        new RaftTransport(new InetSocketAddress("127.0.0.1", raftPort), peer.tls().context());
     var logs =
         RatisServer.start(
-            raft, Map.of(GROUP, group), transport, new Workers(), ReplicaMain::shorten);
+            raft,
+            Map.of(GROUP, group),
+            transport,
+            DiskAccess.DIRECT,
+            new Workers(),
+            ReplicaMain::shorten);
     log = logs.replicatedLog(GROUP);
     transfers.start(logs, new Workers());
     peer.server().serve(transfers.responders());

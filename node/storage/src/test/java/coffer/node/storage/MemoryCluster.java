@@ -70,10 +70,12 @@ public final class MemoryCluster {
     public Member member;
     public final MemoryLocalBlobs disk = new MemoryLocalBlobs(time.clock());
     public final ChunkCalls calls = new ChunkCalls(network, time::nanoTime, time::unless, 64 << 20);
-    public final LayoutBlobStore blobs;
+    public LayoutBlobStore blobs;
 
     /** The pieces on this node that readers have reported as missing or damaged. */
     public final List<String> suspected = new ArrayList<>();
+
+    private final DamageReports reports = (piece, _) -> suspected.add(piece);
 
     /** By the prefix of their paths. */
     public final Map<PeerPath, PeerHandler> handlers = new EnumMap<>(PeerPath.class);
@@ -102,9 +104,14 @@ public final class MemoryCluster {
       var id = "%032x".formatted(nodes.size() + 1);
       member = new Member(id, zone, "h", 1, "r", Member.State.ACTIVE, "");
       disk.drives = drives;
-      DamageReports reports = (piece, _) -> suspected.add(piece);
+
       handlers.put(PeerPath.CHUNKS, new ChunkHandler(disk, reports, time::nanoTime, 64 << 20));
-      blobs = transfers.blobStore(disk, calls, this, reports);
+      blobs = transfers.blobStore(disk, calls, this, reports, Optional.empty());
+    }
+
+    /** Replaces the node's store by one whose blobs an index refers to. */
+    public void useIndex(LayoutBlobStore.Index index) {
+      blobs = transfers.blobStore(disk, calls, this, reports, Optional.of(index));
     }
 
     public void serve(List<Responder> responders) {

@@ -8,7 +8,9 @@ import coffer.node.config.DataFolder;
 import coffer.node.folder.part.Part;
 import coffer.node.index.IndexClocks;
 import coffer.node.index.IndexNode;
+import coffer.node.index.IndexSetup;
 import coffer.node.index.database.RowCache;
+import coffer.node.runtime.DiskAccess;
 import coffer.node.storage.disk.Disk;
 import coffer.worker.Workers;
 import java.nio.file.Path;
@@ -31,14 +33,17 @@ final class OpenStore implements AutoCloseable {
     index =
         IndexNode.start(
             chunks.system(),
-            data,
-            folder.nodeId(),
-            ZONE,
-            RowCache.CAPACITY,
-            Optional.of(new FolderBinding(rootKey, data)),
+            new IndexSetup(
+                data,
+                folder.nodeId(),
+                ZONE,
+                RowCache.CAPACITY,
+                Optional.of(new FolderBinding(rootKey, data)),
+                IndexSetup.Rules.USUAL,
+                new IndexClocks(Clock.systemUTC(), Optional::empty),
+                IndexNode.Room.ENOUGH,
+                DiskAccess.DIRECT),
             Optional.empty(),
-            new IndexClocks(Clock.systemUTC(), Optional::empty),
-            IndexNode.Room.ENOUGH,
             new Workers());
   }
 

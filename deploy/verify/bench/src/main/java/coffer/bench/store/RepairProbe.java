@@ -143,7 +143,8 @@ final class RepairProbe {
             ClusterView.hashed(other),
             list,
             new LocalCopies(local, Optional.empty(), new Workers()),
-            Throttle.NONE),
+            Throttle.NONE,
+            _ -> false),
         HealingSettings.usual(),
         clock);
   }
@@ -152,7 +153,7 @@ final class RepairProbe {
   long scrub() throws InterruptedException {
     var disk = store.disk();
     try (var copies = new LocalCopies(disk, Optional.empty(), new Workers())) {
-      var pacing = new Pacing(PaceLimits.USUAL);
+      var pacing = new Pacing(PaceLimits.USUAL, () -> 0, Pacing.Peers.NONE);
       long blobs =
           new Scrub(disk, disk::catalogue, copies, pacing, Optional.empty(), Clock.systemUTC())
               .pass();

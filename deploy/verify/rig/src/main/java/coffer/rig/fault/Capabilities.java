@@ -125,7 +125,7 @@ record Capabilities(String namespaces, String tunnels, String disks) {
       case CPU_STARVED -> "SIGSTOP and SIGCONT five times a second";
       case OVERLOAD_KILL, CPU_STARVED_KILL -> "the same, with SIGKILL and a restart";
       case MOVE_INDEX -> "coffer index set";
-      case CLOCK_JUMP -> "coffer.node.config.OffsetClock";
+      case CLOCK_JUMP -> "an offset that the node's clock reads from a file";
       case KMS_DISABLE -> "DisableKey and EnableKey";
     };
   }

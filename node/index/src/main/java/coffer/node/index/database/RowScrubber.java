@@ -98,7 +98,7 @@ public final class RowScrubber implements AutoCloseable {
       rows.health().found(RowFiles.damage("a compaction has met damage during the start"));
     }
     var setup = new Scrubber.Setup("rows", Optional.empty(), FIRST, scrubPause);
-    var pacing = new Pacing(PaceLimits.USUAL);
+    var pacing = new Pacing(PaceLimits.USUAL, () -> 0, Pacing.Peers.NONE);
     scrub =
         Optional.of(
             Scrubber.start(setup, new ScrubbedRows(rows), pacing, InstantSource.system(), workers));

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import coffer.node.index.log.file.LogWatermark;
 import coffer.node.index.log.raft.RatisLog;
 import coffer.node.index.log.standalone.StandaloneLogs;
+import coffer.node.runtime.DiskAccess;
 import coffer.node.runtime.KilledFolder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -33,7 +34,7 @@ final class LogDamageTest {
   @TempDir Path folder;
 
   private StandaloneLogs start(Path directory, Notebook memory) {
-    return StandaloneLogs.open(directory, Map.of("a", memory));
+    return StandaloneLogs.open(directory, Map.of("a", memory), DiskAccess.DIRECT);
   }
 
   /** Creates the folder of a killed process with {@link #TEXTS} acknowledged. */

@@ -28,7 +28,7 @@ final class RemovedReplicaTest {
     var context =
         RevocableTls.ofMembers(tls, new PeerGate(_ -> false, removed::contains, _ -> false));
     return member.start(
-        new PeerTransport(new InetSocketAddress("127.0.0.1", member.port), context));
+        new RaftTransport(new InetSocketAddress("127.0.0.1", member.port), context));
   }
 
   @Test

@@ -9,6 +9,7 @@ import coffer.node.index.log.standalone.StandaloneLogs;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.peer.tls.NodeName;
 import coffer.node.peer.tls.TlsIdentity;
+import coffer.node.runtime.DiskAccess;
 import coffer.worker.Workers;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -71,7 +72,7 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /** A replica of the group "g" that no leader knows of, and its settings. */
-  public record Newcomer(ReplicatedLogs logs, LogGroup group, PeerTransport transport) {}
+  public record Newcomer(ReplicatedLogs logs, LogGroup group, RaftTransport transport) {}
 
   public static Newcomer newcomer(Path folder) {
     var cluster = new TestCluster(folder);
@@ -79,7 +80,12 @@ public final class TestCluster implements AutoCloseable {
     var transport = transport(cluster.authority, "new", freePort());
     var logs =
         RatisServer.start(
-            folder.resolve("new"), Map.of(GROUP, group), transport, new Workers(), _ -> {});
+            folder.resolve("new"),
+            Map.of(GROUP, group),
+            transport,
+            DiskAccess.DIRECT,
+            new Workers(),
+            _ -> {});
     return new Newcomer(logs, group, transport);
   }
 
@@ -103,7 +109,7 @@ public final class TestCluster implements AutoCloseable {
     final int port;
     Notebook notebook = new Notebook();
     private final boolean founder;
-    private final PeerTransport transport;
+    private final RaftTransport transport;
     private volatile @Nullable ReplicatedLogs server;
 
     Member(String name, boolean founder, ClusterAuthority authority) {
@@ -118,7 +124,7 @@ public final class TestCluster implements AutoCloseable {
       return start(transport);
     }
 
-    Member start(PeerTransport over) {
+    Member start(RaftTransport over) {
       server =
           RatisServer.start(
               directory,
@@ -132,6 +138,7 @@ public final class TestCluster implements AutoCloseable {
                       CatchUp.NONE,
                       gate)),
               over,
+              DiskAccess.DIRECT,
               new Workers(),
               settings);
       return this;
@@ -139,7 +146,7 @@ public final class TestCluster implements AutoCloseable {
 
     /** Starts a standalone node. */
     Member startAlone() {
-      server = StandaloneLogs.open(directory, Map.of(GROUP, notebook));
+      server = StandaloneLogs.open(directory, Map.of(GROUP, notebook), DiskAccess.DIRECT);
       return this;
     }
 
@@ -338,12 +345,12 @@ public final class TestCluster implements AutoCloseable {
     }
   }
 
-  private static PeerTransport transport(ClusterAuthority authority, String name, int port) {
+  private static RaftTransport transport(ClusterAuthority authority, String name, int port) {
     var identity = authority.node(new NodeName("c1", "z1", name), List.of("127.0.0.1"));
     return transport(identity, authority.certificate(), port);
   }
 
-  private static PeerTransport transport(
+  private static RaftTransport transport(
       TlsIdentity identity, X509Certificate authority, int port) {
     try {
       char[] password = {};
@@ -360,7 +367,7 @@ public final class TestCluster implements AutoCloseable {
       trust.init(store);
       var tls = SSLContext.getInstance("TLS");
       tls.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
-      return new PeerTransport(new InetSocketAddress("127.0.0.1", port), tls);
+      return new RaftTransport(new InetSocketAddress("127.0.0.1", port), tls);
     } catch (GeneralSecurityException | IOException e) {
       throw new IllegalStateException(e);
     }

@@ -16,6 +16,7 @@ import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
 import coffer.node.index.row.RowName;
 import coffer.node.index.row.StoredValues;
+import coffer.node.runtime.DiskAccess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ final class SampleGroup implements AutoCloseable {
     rows = new IndexRows(data.resolve("rows"), cache, RowGuard.of(new RowBinding(KEY), true));
     try {
       rows.chain(ENTRIES, true);
-      logs = StandaloneLogs.open(data.resolve("raft"), Map.of(NAME, rows));
+      logs = StandaloneLogs.open(data.resolve("raft"), Map.of(NAME, rows), DiskAccess.DIRECT);
       rows.replayed();
     } catch (RuntimeException refused) {
       rows.close();

@@ -22,47 +22,31 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The start of the workers that delete: lifecycle rules and garbage collection. */
-public final class Housekeeping {
+/** The start of the workers that delete: garbage collection and lifecycle rules. */
+public record Housekeeping(
+    Workers workers,
+    ObjectIndex index,
+    LifecycleSettings settings,
+    NodeClock time,
+    Metrics metrics) {
   private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
 
   /** Short, since a fast disk takes gigabytes in between. */
   private static final Duration SCARCE_INTERVAL = Duration.ofSeconds(5);
 
-  private Housekeeping() {}
-
   /**
-   * Adds the workers.
+   * Starts deleting the blobs of deleted objects.
    *
-   * @param ours the buckets whose rules this node carries out now
-   * @param paused whether no rule may be carried out
    * @param held whether garbage must stay, for a backup or restore
-   * @param ring keeps the positions of lifecycle rules; without it a restart begins them anew
    * @return collects garbage without the usual grace period
    */
-  public static Runnable start(
-      Workers workers,
-      ObjectIndex index,
+  public Runnable startGarbageCollection(
       Supplier<GroupDirectory> directory,
       BlobStore blobs,
       LocalBlobs local,
-      Supplier<Set<String>> accounts,
-      Predicate<Bucket> ours,
-      BooleanSupplier paused,
       BooleanSupplier held,
       BlobsInUse inUse,
-      boolean standalone,
-      LifecycleSettings settings,
-      NodeClock time,
-      Optional<KeyRing> ring,
-      CrashCounts crashes,
-      Metrics metrics) {
-    if (settings.dayIsShortened()) {
-      LOG.warn(
-          "lifecycle.day is {}, not 24 h: lifecycle rules delete objects sooner than their days"
-              + " say; this is for testing rules",
-          text(settings.day()));
-    }
+      boolean standalone) {
     var garbage =
         new GarbageCollection(
             index,
@@ -82,6 +66,28 @@ public final class Housekeeping {
         "coffer_garbage_collected_total",
         "Blobs of deleted objects that this node has garbage-collected.",
         garbage::collected);
+    return garbage::collectUrgently;
+  }
+
+  /**
+   * Starts carrying out lifecycle rules.
+   *
+   * @param ours the buckets whose rules this node carries out now
+   * @param paused whether no rule may be carried out
+   * @param ring keeps the positions of the rules across restarts
+   */
+  public void startLifecycle(
+      Supplier<Set<String>> accounts,
+      Predicate<Bucket> ours,
+      BooleanSupplier paused,
+      KeyRing ring,
+      CrashCounts crashes) {
+    if (settings.dayIsShortened()) {
+      LOG.warn(
+          "lifecycle.day is {}, not 24 h: lifecycle rules delete objects sooner than their days"
+              + " say; this is for testing rules",
+          text(settings.day()));
+    }
     var rules =
         new LifecycleRun(
             new AccountBuckets(index, accounts),
@@ -89,11 +95,10 @@ public final class Housekeeping {
             settings,
             () -> time.agreed().filter(_ -> !paused.getAsBoolean()),
             System::nanoTime,
-            new Bookmarks<>(ring, "lifecycle", Position.class),
+            new Bookmarks<>(Optional.of(ring), "lifecycle", Position.class),
             crashes,
             new LifecycleProgress(metrics));
     workers.every(rules.pause(), "lifecycle", () -> rules.run(time.lead().present()));
-    return garbage::collectUrgently;
   }
 
   private static String text(Duration day) {

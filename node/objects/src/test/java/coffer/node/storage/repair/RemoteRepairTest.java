@@ -76,7 +76,7 @@ final class RemoteRepairTest {
   @Test
   void missedWriteIsRepairedAfterItsNotice() {
     var leader = cluster.repair.healing(cluster.node(0));
-    leader.sendNoticesOf(_ -> true);
+    cluster.repair.leaders.add(cluster.node(0));
     tickAfter(MINUTE);
     leader.tick();
     assertEquals(Optional.empty(), tickAfter(Duration.ZERO).lastFullComparison(), "a new leader");

@@ -8,7 +8,7 @@ import java.util.HexFormat;
  * never change.
  */
 public final class Partitions {
-  private static final int BITS = 12;
+  private static final int BITS = TableSizes.ofJvm().partitionBits();
   private static final long GOLDEN = 0x9e3779b97f4a7c15L;
 
   /** Partitions are numbered from 0 to one less than this. */

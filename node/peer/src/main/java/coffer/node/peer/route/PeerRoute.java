@@ -6,11 +6,11 @@ import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler.Answer;
 import coffer.node.peer.PeerHandler.Call;
+import coffer.node.peer.PeerNetwork;
 import coffer.node.peer.PeerPath;
 import coffer.node.peer.PeerRefusal;
 import coffer.node.peer.RefusalException;
 import coffer.node.peer.Responder;
-import coffer.node.peer.UnauthenticatedCall;
 import coffer.stage.Reason;
 import coffer.stage.StageFailure;
 import java.io.IOException;
@@ -77,11 +77,11 @@ public record PeerRoute<Q, A>(
    * @param tls decides which server to trust, and whether to show a certificate
    * @throws PeerException if the node refuses, or its reply cannot be read
    */
-  public A askAt(SSLContext tls, String host, int port, Q asked) throws IOException {
+  public A askAt(PeerNetwork network, SSLContext tls, String host, int port, Q asked)
+      throws IOException {
     int millis = Math.toIntExact(timeout.toMillis());
     var body = request.body().apply(asked);
-    return read(
-        host, UnauthenticatedCall.post(tls, host, port, request.target(path, asked), body, millis));
+    return read(host, network.post(tls, host, port, request.target(path, asked), body, millis));
   }
 
   private CompletableFuture<A> send(PeerCalls calls, Member node, String target, byte[] body) {

@@ -75,9 +75,10 @@ public final class NodeClock implements AutoCloseable {
    * @param clock the wall clock
    * @param lead is added to {@link #agreed} and {@link #dates}, and is never witnessed
    */
-  public static NodeClock start(Path folder, Clock clock, ClockLead lead, Workers workers) {
+  public static NodeClock start(
+      Path folder, Clock clock, ClockLead lead, Uptime uptime, Workers workers) {
     try {
-      var started = new NodeClock(folder, clock, lead, new MachineUptime(), workers);
+      var started = new NodeClock(folder, clock, lead, uptime, workers);
       started.worker.wake();
       return started;
     } catch (IOException failed) {

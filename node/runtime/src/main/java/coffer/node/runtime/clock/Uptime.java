@@ -1,7 +1,11 @@
 package coffer.node.runtime.clock;
 
 /** The uptime of a machine, which nobody can set. */
-interface Uptime {
+public interface Uptime {
+  /** The uptime of the machine that runs this process. */
+  static Uptime ofMachine() {
+    return new MachineUptime();
+  }
 
   /** Milliseconds since the boot. */
   long millis();

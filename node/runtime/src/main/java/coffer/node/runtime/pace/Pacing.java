@@ -51,8 +51,8 @@ public final class Pacing {
   private final Time time;
   private final Map<Work, Lane> lanes = new EnumMap<>(Work.class);
   private final Map<String, Long> scrubNeeds = new HashMap<>();
-  private volatile Peers peers = () -> CompletableFuture.completedStage(Map.of());
-  private volatile LongSupplier trafficBytes = () -> 0;
+  private final Peers peers;
+  private final LongSupplier trafficBytes;
   private PaceLimits limits;
   private Baseline baseline = new Baseline();
   private Map<String, Load> totals = Map.of();
@@ -66,6 +66,9 @@ public final class Pacing {
   /** The other nodes. */
   @FunctionalInterface
   public interface Peers {
+    /** Those of a standalone node. */
+    Peers NONE = () -> CompletableFuture.completedStage(Map.of());
+
     /**
      * The {@link #report} of each that is reached, by its id; no bytes for one that is too busy to
      * answer in time. Does not block.
@@ -99,12 +102,22 @@ public final class Pacing {
     }
   }
 
-  public Pacing(PaceLimits limits) {
-    this(limits, new Time(System::nanoTime, InstantSource.system(), Sleeper.THREAD));
+  /**
+   * @param trafficBytes the count of the bytes from and to clients, which shows long transfers
+   * @param peers the nodes whose clients count too
+   */
+  public Pacing(PaceLimits limits, LongSupplier trafficBytes, Peers peers) {
+    this(
+        limits,
+        trafficBytes,
+        peers,
+        new Time(System::nanoTime, InstantSource.system(), Sleeper.THREAD));
   }
 
-  Pacing(PaceLimits limits, Time time) {
+  Pacing(PaceLimits limits, LongSupplier trafficBytes, Peers peers, Time time) {
     this.limits = limits;
+    this.trafficBytes = trafficBytes;
+    this.peers = peers;
     this.time = time;
     long now = time.nanos().getAsLong();
     dueAt = now - STALE_NS;
@@ -122,16 +135,6 @@ public final class Pacing {
   /** Where requests are recorded. */
   public LatencyListener clients() {
     return clients;
-  }
-
-  /** Sets the count of the bytes from and to clients, which shows long transfers. */
-  public void watchTraffic(LongSupplier bytes) {
-    trafficBytes = bytes;
-  }
-
-  /** Has the clients of other nodes count, too. */
-  public void watchPeers(Peers others) {
-    peers = others;
   }
 
   /** What other nodes ask of this one. */

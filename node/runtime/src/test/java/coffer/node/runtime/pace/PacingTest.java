@@ -92,17 +92,17 @@ final class PacingTest {
 
   @Test
   void nodeThatDoesNotReportLimitsTheRate() throws InterruptedException {
-    store.repairing.watchPeers(() -> CompletableFuture.completedStage(Map.of("b", new byte[0])));
+    store.peers = () -> CompletableFuture.completedStage(Map.of("b", new byte[0]));
     assertEquals(64, store.run(20).mibPerSecond(), 2);
   }
 
   @Test
   void nodeThatAnswersOnlyNowAndThenDoesNotLookIdle() throws InterruptedException {
     var calls = new AtomicInteger();
-    store.repairing.watchPeers(
+    store.peers =
         () ->
             CompletableFuture.completedStage(
-                calls.getAndIncrement() % 3 == 0 ? Map.of("b", store.serving.report()) : Map.of()));
+                calls.getAndIncrement() % 3 == 0 ? Map.of("b", store.serving.report()) : Map.of());
     store.requests = 5;
     store.latency = rate -> 1 + rate / 8;
     store.run(10);
@@ -111,10 +111,10 @@ final class PacingTest {
 
   @Test
   void failingCallsNeitherStopTheWorkNorPassForIdleNodes() throws InterruptedException {
-    store.repairing.watchPeers(
+    store.peers =
         () -> {
           throw new IllegalStateException("closed");
-        });
+        };
     assertEquals(64, store.run(20).mibPerSecond(), 2);
   }
 }

@@ -16,8 +16,12 @@ final class SimulatedStore {
   static final long MIB = 1 << 20;
   private static final long TICK_NS = 10_000_000;
 
-  final Pacing repairing = node();
-  final Pacing serving = node();
+  final Pacing serving = node(Pacing.Peers.NONE);
+
+  /** What the repairing node hears of the other. */
+  Pacing.Peers peers = () -> CompletableFuture.completedStage(Map.of("b", serving.report()));
+
+  final Pacing repairing = node(() -> peers.reports());
 
   /** Requests in each hundredth of a second. */
   int requests;
@@ -36,13 +40,9 @@ final class SimulatedStore {
   /** What happened in some seconds. */
   record Run(double mibPerSecond, double p99) {}
 
-  SimulatedStore() {
-    repairing.watchPeers(() -> CompletableFuture.completedStage(Map.of("b", serving.report())));
-  }
-
-  private Pacing node() {
+  private Pacing node(Pacing.Peers others) {
     var time = new Pacing.Time(() -> nanos, () -> Instant.EPOCH.plusNanos(nanos), this::pass);
-    return new Pacing(PaceLimits.USUAL, time);
+    return new Pacing(PaceLimits.USUAL, () -> 0, others, time);
   }
 
   void pass(long span) {

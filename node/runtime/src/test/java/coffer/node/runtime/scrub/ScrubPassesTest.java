@@ -31,7 +31,8 @@ final class ScrubPassesTest {
 
   @TempDir Path folder;
 
-  private final Pacing pacing = new Pacing(PaceLimits.USUAL);
+  // Without an answer of its peers, the allowed rate stays the floor.
+  private final Pacing pacing = new Pacing(PaceLimits.USUAL, () -> 0, CompletableFuture::new);
   private final TreeSet<String> names = new TreeSet<>();
   private final List<String> read = new ArrayList<>();
   private Instant now = Instant.parse("2026-01-01T00:00:00Z");
@@ -90,8 +91,6 @@ final class ScrubPassesTest {
   }
 
   ScrubPassesTest() {
-    // Without an answer the allowed rate stays the floor.
-    pacing.watchPeers(CompletableFuture::new);
     IntStream.range(100, 200).forEach(number -> names.add("n" + number));
   }
 

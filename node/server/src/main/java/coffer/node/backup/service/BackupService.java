@@ -116,15 +116,15 @@ public final class BackupService implements AutoCloseable {
   /** The other nodes of the cluster. */
   public record Others(Members members, PeerCalls calls) {}
 
-  private BackupService(Dependencies dependencies, GarbageHold hold) {
+  private BackupService(Dependencies dependencies, GarbageHold hold, FolderSocket.Binder sockets) {
     data = dependencies.data();
     calls = new BackupCalls(dependencies, hold);
-    socket = listen(data);
+    socket = listen(data, sockets);
   }
 
-  private static Optional<ServerSocketChannel> listen(Path data) {
+  private static Optional<ServerSocketChannel> listen(Path data, FolderSocket.Binder sockets) {
     try {
-      return Optional.of(FolderSocket.BACKUP.listen(data));
+      return Optional.of(sockets.listen(FolderSocket.BACKUP, data));
     } catch (IOException | UnsupportedOperationException failed) {
       LOG.warn(
           "coffer backup cannot reach this node: no socket in {}: {}", data, Reason.of(failed));
@@ -137,8 +137,9 @@ public final class BackupService implements AutoCloseable {
    *
    * @param hold consulted before garbage is deleted
    */
-  public static BackupService start(Dependencies dependencies, GarbageHold hold) {
-    var service = new BackupService(dependencies, hold);
+  public static BackupService start(
+      Dependencies dependencies, GarbageHold hold, FolderSocket.Binder sockets) {
+    var service = new BackupService(dependencies, hold, sockets);
     service.socket.ifPresent(
         bound ->
             Thread.ofPlatform().daemon().name("coffer-backup").start(() -> service.accept(bound)));

@@ -5,6 +5,7 @@ import coffer.node.peer.Member;
 import coffer.node.peer.PeerCaller;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
+import coffer.node.peer.PeerNetwork;
 import coffer.node.peer.PeerPath;
 import coffer.node.peer.PeerRefusal;
 import coffer.node.peer.Responder;
@@ -52,9 +53,12 @@ public final class Greetings {
   private final String run = UUID.randomUUID().toString();
   private final AddressBook book;
   private final PeerCalls calls;
+  private final PeerNetwork network;
   private final NodeTls tls;
 
-  public Greetings(Member self, AddressBook book, PeerCalls calls, NodeTls tls) {
+  public Greetings(
+      Member self, AddressBook book, PeerCalls calls, PeerNetwork network, NodeTls tls) {
+    this.network = network;
     this.self = self;
     this.book = book;
     this.calls = calls;
@@ -122,7 +126,7 @@ public final class Greetings {
    * @throws PeerException if it refuses
    */
   Greeting greet(String host, int port) throws IOException {
-    return receive(GREET.askAt(tls.context(), host, port, Optional.of(own())));
+    return receive(GREET.askAt(network, tls.context(), host, port, Optional.of(own())));
   }
 
   /** Greets a node where it is said to be, if it has left the address in the book. */

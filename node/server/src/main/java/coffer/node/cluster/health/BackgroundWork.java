@@ -30,8 +30,8 @@ final class BackgroundWork implements AutoCloseable {
   private final RowScrubs rows;
   private final RepairEstimate estimate = new RepairEstimate();
 
-  BackgroundWork(NodeHealth.Parts parts, List<GroupRows> groups, ServiceSources services) {
-    this.services = services;
+  BackgroundWork(NodeHealth.Parts parts, List<GroupRows> groups) {
+    services = parts.services();
     this.parts = parts;
     this.groups = groups;
     rows = new RowScrubs(parts.index(), groups);

@@ -5,29 +5,22 @@ import coffer.node.cluster.check.Question;
 import coffer.node.peer.Member;
 import coffer.node.peer.Members;
 import coffer.node.peer.PeerCalls;
-import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerPath;
 import coffer.node.peer.Responder;
 import coffer.node.peer.route.BodyCodec;
-import coffer.node.peer.route.Nothing;
 import coffer.node.peer.route.PeerRoute;
 import coffer.node.runtime.pace.Pacing;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
 /**
- * The calls between nodes about their pace, both sides: for the latency of their clients, and for
- * their limits. Never blocks.
+ * The answers of a node about its pace, and its questions for the limits of the others. Never
+ * blocks.
  */
-final class ClusterPace implements Pacing.Peers {
-  /** The reply is read by {@link Pacing}, which compares it with the node's last one. */
-  private static final PeerRoute<Nothing, byte[]> LOAD =
-      new PeerRoute<>(PeerPath.LOAD, BodyCodec.EMPTY, BodyCodec.BYTES, Duration.ofSeconds(2));
+final class ClusterPace {
 
   private static final PeerRoute<Question.Pace, NodePace> LIMITS =
       new PeerRoute<>(
@@ -50,23 +43,8 @@ final class ClusterPace implements Pacing.Peers {
 
   List<Responder> responders() {
     return List.of(
-        LOAD.answerNow((_, _) -> pacing.report()), LIMITS.answerNow((_, asked) -> own(asked)));
-  }
-
-  @Override
-  public CompletionStage<Map<String, byte[]>> reports() {
-    var nodes = members.others().stream().filter(calls::reachable).toList();
-    return LOAD.askAll(calls, nodes, Nothing.NOTHING)
-        .thenApply(
-            replies -> {
-              var reports = new HashMap<>(replies.byNodeId());
-              for (var failed : replies.failures()) {
-                if (!(failed.failure() instanceof PeerException.Unreached)) {
-                  reports.put(failed.node().nodeId(), new byte[0]);
-                }
-              }
-              return reports;
-            });
+        PeerLoads.LOAD.answerNow((_, _) -> pacing.report()),
+        LIMITS.answerNow((_, asked) -> own(asked)));
   }
 
   /** This node's answer comes first. */

@@ -4,7 +4,6 @@ import coffer.leniency.Strictness;
 import coffer.node.cluster.census.BlobCensus;
 import coffer.node.cluster.census.CensusTaker;
 import coffer.node.cluster.census.Holding;
-import coffer.node.cluster.census.NodeCopies;
 import coffer.node.cluster.census.ReadFindings;
 import coffer.node.cluster.report.Activity;
 import coffer.node.cluster.report.Background;
@@ -17,7 +16,6 @@ import coffer.node.peer.placement.ClusterMap;
 import coffer.node.peer.placement.Scope;
 import coffer.node.peer.tls.CertificateState;
 import coffer.node.peer.tls.OperatorCertificate;
-import coffer.node.storage.SuspectChunks;
 import coffer.node.storage.disk.FreeSpace;
 import coffer.node.storage.drive.Drives;
 import coffer.node.storage.repair.Healing;
@@ -52,25 +50,26 @@ final class LocalHealth implements AutoCloseable {
   /**
    * @param recount the least pause after a count that found nothing
    */
-  LocalHealth(NodeHealth.Parts parts, ServiceSources services, NodeCopies nodes, Duration recount) {
+  LocalHealth(NodeHealth.Parts parts, Duration recount) {
+    var nodes = parts.stored().nodes();
     this.parts = parts;
     settings = parts.settings();
     index = parts.index();
     disk = parts.disk();
     try {
-      room = FreeSpace.of(settings.data());
+      room = FreeSpace.of(settings.data(), parts.disks());
     } catch (IOException failed) {
       throw new UncheckedIOException("cannot measure the disk of " + settings.data(), failed);
     }
     groups = GroupRows.of(index);
-    reads = new ReadFindings(parts.copies(), nodes, index.view());
+    reads = parts.stored().reads();
     takers =
         groups.stream()
             .map(rows -> new CensusTaker(rows, nodes, reads::withoutCopy, recount, parts.workers()))
             .toList();
     disk.onServiceChange(() -> takers.forEach(CensusTaker::restart));
     trialWrites = new TrialWrites(settings.data(), index::appliedEntries, System::nanoTime);
-    work = new BackgroundWork(parts, groups, services);
+    work = new BackgroundWork(parts, groups);
   }
 
   /** Starts scrubbing, with the least pause between two scrubs. */
@@ -116,10 +115,6 @@ final class LocalHealth implements AutoCloseable {
 
   List<CensusTaker> takers() {
     return takers;
-  }
-
-  SuspectChunks suspects() {
-    return reads;
   }
 
   /** Reads what {@link #findings} needs from the index. Blocks. */

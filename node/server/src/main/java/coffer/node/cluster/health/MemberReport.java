@@ -69,7 +69,9 @@ final class MemberReport implements AutoCloseable {
     index = parts.index();
     probes =
         new PortProbes(
-            () -> PortProbes.targets(last().id(), last().groups(), index.view().all()), workers);
+            () -> PortProbes.targets(last().id(), last().groups(), index.view().all()),
+            peers.network(),
+            workers);
     own = new OwnReport(this::buildForOthers, thread, System::nanoTime);
   }
 
@@ -137,10 +139,7 @@ final class MemberReport implements AutoCloseable {
         assembly.local().repair(leaving ? unmoved : 0),
         peers.zoneMembers().getAsInt(),
         peers.table().unheard(),
-        new PeerView(
-            monitor.linkFaults(probes.failing()),
-            stopping,
-            assembly.services().settings().orElse(null)));
+        new PeerView(monitor.linkFaults(probes.failing()), stopping, parts.services().settings()));
   }
 
   private List<Optional<String>> leaders() {

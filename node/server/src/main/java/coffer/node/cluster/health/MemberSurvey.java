@@ -74,7 +74,6 @@ final class MemberSurvey implements HealthSurvey {
       NodeHealth.Parts parts,
       NodeHealth.Peers peers,
       LocalHealth local,
-      ServiceSources services,
       Function<Reports, ClusterStatus> judge) {
     this.peers = peers;
     this.local = local;
@@ -86,7 +85,7 @@ final class MemberSurvey implements HealthSurvey {
     progress =
         new ProgressWatch(index, table, parts.time(), local::isDiskStalled, local::isDiskFailing);
     monitor = new PeerMonitor(table, index.view(), peers.calls(), progress);
-    var assembly = new ReportAssembly(parts, index.members().orElseThrow(), local, services);
+    var assembly = new ReportAssembly(parts, index.members().orElseThrow(), local);
     own = new MemberReport(assembly, peers, progress, monitor, workers);
   }
 

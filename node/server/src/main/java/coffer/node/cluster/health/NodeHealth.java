@@ -3,9 +3,6 @@ package coffer.node.cluster.health;
 import coffer.kms.key.KeyStates;
 import coffer.kms.rootkey.RootKeySource;
 import coffer.node.cluster.census.ClusterCopies;
-import coffer.node.cluster.census.NodeCopies;
-import coffer.node.cluster.census.OwnCopies;
-import coffer.node.cluster.census.OwnShare;
 import coffer.node.cluster.check.NodePace;
 import coffer.node.cluster.check.Question;
 import coffer.node.cluster.check.StoreCheck;
@@ -21,10 +18,11 @@ import coffer.node.folder.mirror.Mirrors;
 import coffer.node.index.IndexNode;
 import coffer.node.index.LastBackup;
 import coffer.node.peer.PeerCalls;
+import coffer.node.peer.PeerNetwork;
 import coffer.node.peer.PeerServer;
+import coffer.node.runtime.DiskAccess;
 import coffer.node.runtime.clock.NodeClock;
 import coffer.node.runtime.pace.Pacing;
-import coffer.node.storage.SuspectChunks;
 import coffer.node.storage.drive.DriveStatus;
 import coffer.node.storage.drive.Drives;
 import coffer.node.storage.quarantine.Quarantine;
@@ -33,9 +31,7 @@ import coffer.node.storage.repair.LocalCopies;
 import coffer.node.storage.write.ShortWrites;
 import coffer.worker.Workers;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntSupplier;
@@ -44,19 +40,16 @@ import java.util.function.Supplier;
 /**
  * The health of a store as one of its nodes sees it. Each node finds out about itself ({@link
  * LocalHealth}), a {@link HealthSurvey} gathers the reports, and {@link ClusterStatus#of} judges
- * them. A standalone node is a cluster of one. Once it has started, no method but {@link #close}
- * blocks.
+ * them. A standalone node is a cluster of one. No method but {@link #close} blocks.
  */
 public final class NodeHealth implements AutoCloseable {
   /** Enough for one scrape of the metrics. A status also has facts that are in no report. */
   private static final Duration JUDGEMENT_HOLDS = Duration.ofMillis(100);
 
   private final Parts parts;
-  private final Optional<Peers> peers;
   private final Optional<Mirrors> mirrors;
   private final Optional<String> keyFileSystem;
-  private final ServiceSources services = new ServiceSources();
-  private final NodeCopies copies;
+  private final ServiceSources services;
   private final LocalHealth local;
   private final HealthSurvey survey;
   private final StoreCheck check;
@@ -82,14 +75,20 @@ public final class NodeHealth implements AutoCloseable {
       NodeConfiguration settings,
       IndexNode index,
       Drives disk,
-      LocalCopies copies,
+      DiskAccess disks,
+      StoredCopies stored,
       ShortWrites shortWrites,
       Supplier<Optional<Healing>> healing,
       Supplier<LayoutStatus> layouts,
       Quarantine quarantine,
       NodeClock time,
       Pacing pacing,
-      Workers workers) {}
+      ServiceSources services,
+      Workers workers) {
+    LocalCopies copies() {
+      return stored.local();
+    }
+  }
 
   /**
    * The ways to and from the other nodes.
@@ -97,38 +96,56 @@ public final class NodeHealth implements AutoCloseable {
    * @param zoneMembers the number of nodes that are up in the zone's actor cluster
    */
   public record Peers(
-      PeerServer server, PeerCalls calls, PeerTable table, IntSupplier zoneMembers) {}
+      PeerServer server,
+      PeerCalls calls,
+      PeerNetwork network,
+      PeerTable table,
+      IntSupplier zoneMembers) {}
 
-  /**
-   * @param peers empty for a standalone node
-   * @param mirrors empty in a cluster
-   */
-  public NodeHealth(Parts parts, Optional<Peers> peers, Optional<Mirrors> mirrors) {
+  private NodeHealth(Parts parts, Optional<Peers> peers, Optional<Mirrors> mirrors) {
     this.parts = parts;
-    this.peers = peers;
     this.mirrors = mirrors;
+    services = parts.services();
     var index = parts.index();
     var view = index.view();
-    var own = new OwnCopies(parts.disk(), parts.copies(), new OwnShare(index));
     if (peers.isPresent()) {
-      var others = peers.get();
       keyFileSystem = Optional.empty();
-      copies = new ClusterCopies(own, view, others.calls());
-      local = new LocalHealth(parts, services, copies, Duration.ofSeconds(3));
-      survey = new MemberSurvey(parts, others, local, services, this::judge);
-      pace = new ClusterPace(parts.pacing(), view, others.calls());
+      local = new LocalHealth(parts, Duration.ofSeconds(3));
+      survey = new MemberSurvey(parts, peers.get(), local, this::judge);
+      pace = new ClusterPace(parts.pacing(), view, peers.get().calls());
     } else {
-
       keyFileSystem = fileSystemOf(parts.settings().rootKey());
-      copies = own;
-      local = new LocalHealth(parts, services, copies, Duration.ofHours(1));
-      survey = new StandaloneSurvey(parts, local, services, this::judge);
+      local = new LocalHealth(parts, Duration.ofHours(1));
+      survey = new StandaloneSurvey(parts, local, this::judge);
       pace = new ClusterPace(parts.pacing(), new StandaloneName(view), PeerCalls.NONE);
     }
     var asked = peers.map(others -> new StoreCheck.Peers(others.calls(), index::caughtUp));
     var keys = new KeyStates(index.keyRing());
+    check =
+        new StoreCheck(local.groups(), parts.stored().nodes(), keys::isGone, view, asked, mirrors);
+  }
 
-    check = new StoreCheck(local.groups(), copies, keys::isGone, view, asked, mirrors);
+  /**
+   * Starts watching and scrubbing a standalone node.
+   *
+   * @param mirrors empty while the node runs for reading only
+   */
+  public static NodeHealth startStandalone(Parts parts, Optional<Mirrors> mirrors) {
+    var health = new NodeHealth(parts, Optional.empty(), mirrors);
+    health.survey.start();
+    return health;
+  }
+
+  /** Starts watching and scrubbing a member, and answering the other nodes. */
+  public static NodeHealth startMember(Parts parts, Peers peers) {
+    var health = new NodeHealth(parts, Optional.of(peers), Optional.empty());
+    if (parts.stored().nodes() instanceof ClusterCopies all) {
+      peers.server().serve(all.responders());
+    }
+    peers.server().serve(health.check.responder());
+    peers.server().serve(health.pace.responders());
+    health.survey.start();
+    return health;
   }
 
   private static Optional<String> fileSystemOf(RootKeySource key) {
@@ -140,18 +157,6 @@ public final class NodeHealth implements AutoCloseable {
       // A pipe, or a file that was removed once it had been read.
       return Optional.empty();
     }
-  }
-
-  /** Starts watching and scrubbing, and answering other nodes. */
-  public void start() {
-    if (copies instanceof ClusterCopies all) {
-      var server = peers.orElseThrow().server();
-      server.serve(all.responders());
-      server.serve(check.responder());
-      server.serve(pace.responders());
-      parts.pacing().watchPeers(pace);
-    }
-    survey.start();
   }
 
   /** Asks all nodes now; for those that take more than a moment, their last answers count. */
@@ -221,11 +226,6 @@ public final class NodeHealth implements AutoCloseable {
     return survey.keys();
   }
 
-  /** Takes the sources that start after the health. */
-  public ServiceSources services() {
-    return services;
-  }
-
   /** Number of copies that this node lacks, and that it has counted for nodes that are down. */
   public long missingCopies() {
     return survey.missingCopies();
@@ -250,11 +250,6 @@ public final class NodeHealth implements AutoCloseable {
     return pace.answer(asked);
   }
 
-  /** The memory of what reads have found. */
-  public SuspectChunks suspects() {
-    return local.suspects();
-  }
-
   /** The search for unreadable objects. */
   public StoreCheck check() {
     return check;
@@ -264,10 +259,5 @@ public final class NodeHealth implements AutoCloseable {
   public void close() {
     survey.close();
     local.close();
-  }
-
-  /** The folders of a standalone node's current mirrors. Never blocks. */
-  public List<Path> mirrorFolders() {
-    return mirrors.map(all -> all.status().current()).orElse(List.of());
   }
 }

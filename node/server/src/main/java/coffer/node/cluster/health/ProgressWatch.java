@@ -5,6 +5,7 @@ import coffer.node.cluster.presence.PeerTable;
 import coffer.node.cluster.report.LatestKeyChange;
 import coffer.node.cluster.report.NodeProgress;
 import coffer.node.cluster.report.NodeReport;
+import coffer.node.cluster.report.Readiness;
 import coffer.node.cluster.report.Reports;
 import coffer.node.index.IndexNode;
 import coffer.node.peer.route.WireJson;
@@ -67,11 +68,6 @@ final class ProgressWatch implements PeerMonitor.Gossip {
             System::nanoTime,
             CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS));
     replicas = index.replicas().stream().map(ReplicaWatch::new).toList();
-    index.judgeElectionsBy(
-        group ->
-            replicas.stream()
-                .filter(one -> one.group().equals(group))
-                .allMatch(ReplicaWatch::canElect));
   }
 
   KeyFreshness keys() {
@@ -86,7 +82,10 @@ final class ProgressWatch implements PeerMonitor.Gossip {
   void tick(Reports reports, boolean cutOff) {
     var unlinked = table.unlinked();
     boolean regionBehind = diskStalled.getAsBoolean() || replicas.getFirst().isBehind();
-    replicas.forEach(replica -> replica.tick(reports, unlinked, regionBehind));
+    for (var replica : replicas) {
+      replica.tick(reports, unlinked, regionBehind);
+      index.electorates().note(replica.group(), replica.canElect());
+    }
     lastinglyCutOff = cutOffTimer.hasLasted(cutOff);
     keys.tick(!replicas.getFirst().isDetached() && !diskStalled.getAsBoolean());
     if (reports.members().size() == 1 && index.known()) {

@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param members under the names that the status shows
  */
-record ReportAssembly(
-    NodeHealth.Parts parts, Members members, LocalHealth local, ServiceSources services) {
+record ReportAssembly(NodeHealth.Parts parts, Members members, LocalHealth local) {
   /**
    * The state of this node's pieces; see {@link NodeReport}.
    *
@@ -69,7 +68,7 @@ record ReportAssembly(
             .map(drive -> DriveReport.of(drive, crowding.getOrDefault(drive.id(), 1), machine))
             .toList(),
         unheard.stream().sorted().toList(),
-        services.overload().orElse(null),
+        parts.services().overload().orElse(null),
         peerView);
   }
 

@@ -5,65 +5,20 @@ import coffer.node.cluster.report.SettingDigests;
 import coffer.node.cluster.status.ServiceFacts;
 import coffer.node.object.dependents.PendingDeletions;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 
-/**
- * The sources of health that start after it does, since they belong to the services for clients.
- * Until a group of them has started, the health uses cautious values. No source may block.
- */
-public final class ServiceSources {
-  /**
-   * Those of the gateway, which every node has.
-   *
-   * @param settings the digests that other nodes compare with their own
-   */
-  public record OfGateway(
-      Supplier<ServiceFacts> facts,
-      Supplier<Optional<OverloadReport>> overload,
-      Supplier<SettingDigests> settings) {}
+/** What the health of a node asks of its services for clients. No method may block. */
+public interface ServiceSources {
+  ServiceFacts facts();
 
-  /**
-   * Those that concern the objects.
-   *
-   * @param sealsChecksums whether checksums of an earlier release are still being sealed
-   * @param keyDependents the objects under keys that await deletion
-   */
-  public record OfObjects(
-      BooleanSupplier sealsChecksums,
-      Supplier<Optional<PendingDeletions.Dependents>> keyDependents) {}
+  /** Empty while the node keeps up with its requests. */
+  Optional<OverloadReport> overload();
 
-  private volatile Optional<OfGateway> gateway = Optional.empty();
-  private volatile Optional<OfObjects> objects = Optional.empty();
+  /** The digests that other nodes compare with their own. */
+  SettingDigests settings();
 
-  ServiceSources() {}
+  /** Whether checksums of an earlier release are still being sealed. */
+  boolean sealsChecksums();
 
-  public void started(OfGateway sources) {
-    gateway = Optional.of(sources);
-  }
-
-  public void started(OfObjects sources) {
-    objects = Optional.of(sources);
-  }
-
-  ServiceFacts facts() {
-    return gateway.map(sources -> sources.facts().get()).orElse(ServiceFacts.NONE);
-  }
-
-  Optional<OverloadReport> overload() {
-    return gateway.flatMap(sources -> sources.overload().get());
-  }
-
-  Optional<SettingDigests> settings() {
-    return gateway.map(sources -> sources.settings().get());
-  }
-
-  /** Nothing is known of old checksums before their conversion has started. */
-  boolean sealsChecksums() {
-    return objects.map(sources -> sources.sealsChecksums().getAsBoolean()).orElse(true);
-  }
-
-  Optional<PendingDeletions.Dependents> keyDependents() {
-    return objects.flatMap(sources -> sources.keyDependents().get());
-  }
+  /** The objects under keys that await deletion; empty on a node without objects. */
+  Optional<PendingDeletions.Dependents> keyDependents();
 }

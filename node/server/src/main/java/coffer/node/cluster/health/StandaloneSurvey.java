@@ -40,13 +40,11 @@ final class StandaloneSurvey implements HealthSurvey, LocalCopies.Listener {
   private final AtomicBoolean wasRepairing = new AtomicBoolean();
 
   StandaloneSurvey(
-      NodeHealth.Parts parts,
-      LocalHealth local,
-      ServiceSources services,
-      Function<Reports, ClusterStatus> judge) {
+      NodeHealth.Parts parts, LocalHealth local, Function<Reports, ClusterStatus> judge) {
+
     this.parts = parts;
     named = new StandaloneName(parts.index().view());
-    assembly = new ReportAssembly(parts, named, local, services);
+    assembly = new ReportAssembly(parts, named, local);
     this.local = local;
     this.judge = judge;
   }

@@ -4,6 +4,7 @@ import coffer.kms.rootkey.GeneratedKeyFile;
 import coffer.kms.rootkey.RootKey;
 import coffer.node.config.ClusterSettings;
 import coffer.node.config.StartException;
+import coffer.node.peer.PeerNetwork;
 import coffer.node.peer.tls.TlsException;
 import coffer.stage.Reason;
 import java.util.Optional;
@@ -22,9 +23,10 @@ public final class ClusterKey {
    * Only logs a failure, since the token of a node's first join often stays in its settings.
    * Blocks.
    */
-  public static Optional<RootKey> fetch(ClusterSettings.Join join) {
+  public static Optional<RootKey> fetch(ClusterSettings.Join join, PeerNetwork network) {
     try {
-      var reply = JoinClient.join(join.host(), join.port(), join.clusterId(), join.tokenToJoin());
+      var reply =
+          JoinClient.join(network, join.host(), join.port(), join.clusterId(), join.tokenToJoin());
       try {
         return reply.rootKey().form() == RootKeyShare.Form.GENERATED
             ? GeneratedKeyFile.decoded(reply.rootKey().key())

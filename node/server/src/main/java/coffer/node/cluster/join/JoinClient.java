@@ -2,6 +2,7 @@ package coffer.node.cluster.join;
 
 import coffer.node.config.StartException;
 import coffer.node.peer.PeerException;
+import coffer.node.peer.PeerNetwork;
 import coffer.node.peer.PeerRefusal;
 import coffer.node.peer.tls.TlsException;
 import coffer.stage.Reason;
@@ -31,13 +32,14 @@ public final class JoinClient {
    * @param token as printed by {@link JoinTokens#make}
    * @throws StartException with the reason why the node cannot join
    */
-  public static JoinReply join(String host, int port, String clusterId, String token) {
+  public static JoinReply join(
+      PeerNetwork network, String host, int port, String clusterId, String token) {
     var parsed = JoinToken.parse(token.strip());
     var where = "the node at " + host + ":" + port;
     var request = JoinRecords.encode(new JoinRecords.Request(clusterId, parsed.proof()));
     JoinReply reply;
     try {
-      reply = JoinServer.JOIN.askAt(context(clusterId, parsed), host, port, request);
+      reply = JoinServer.JOIN.askAt(network, context(clusterId, parsed), host, port, request);
     } catch (PeerException.Unreadable unreadable) {
       throw new StartException(where + " responded in the format of an unknown release of Coffer");
     } catch (PeerException refused) {

@@ -2,6 +2,7 @@ package coffer.node.cluster.join;
 
 import coffer.node.config.ClusterSettings;
 import coffer.node.config.StartException;
+import coffer.node.peer.PeerNetwork;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.peer.tls.TlsException;
 import coffer.stage.Reason;
@@ -23,7 +24,8 @@ public final class MissedRotation {
    * Fetches the authority that the token names, unless this node signs with it. A failure stops no
    * start, since the token of a node's first join often stays in its settings. Blocks.
    */
-  public static void catchUp(ClusterAuthority authority, ClusterSettings.Join join, Clock clock) {
+  public static void catchUp(
+      ClusterAuthority authority, ClusterSettings.Join join, PeerNetwork network, Clock clock) {
     if (join.token().isEmpty()) {
       return;
     }
@@ -38,7 +40,8 @@ public final class MissedRotation {
                 + " expired");
         return;
       }
-      var reply = JoinClient.join(join.host(), join.port(), join.clusterId(), join.tokenToJoin());
+      var reply =
+          JoinClient.join(network, join.host(), join.port(), join.clusterId(), join.tokenToJoin());
       try {
         authority.catchUp(reply.authority(), reply.authorityKey());
       } finally {

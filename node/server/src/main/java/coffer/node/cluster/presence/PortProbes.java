@@ -4,15 +4,12 @@ import coffer.node.cluster.report.NodeReport;
 import coffer.node.cluster.report.PeerView.Link;
 import coffer.node.cluster.report.PeerView.Port;
 import coffer.node.peer.Member;
+import coffer.node.peer.PeerNetwork;
 import coffer.worker.Worker;
 import coffer.worker.Workers;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
-import java.nio.channels.SocketChannel;
-import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -45,6 +42,7 @@ public final class PortProbes {
   private static final Duration CONNECT_WAIT = Duration.ofMillis(1200);
 
   private final Supplier<Map<Link, InetSocketAddress>> targets;
+  private final PeerNetwork network;
   private final Worker worker;
   private volatile Set<Link> failing = Set.of();
 
@@ -57,7 +55,9 @@ public final class PortProbes {
   /**
    * @param targets may block to resolve host names
    */
-  public PortProbes(Supplier<Map<Link, InetSocketAddress>> targets, Workers workers) {
+  public PortProbes(
+      Supplier<Map<Link, InetSocketAddress>> targets, PeerNetwork network, Workers workers) {
+    this.network = network;
     this.targets = targets;
     worker = workers.add("probing the ports of other nodes", this::probe).retrying(IDLE_PAUSE);
   }
@@ -114,62 +114,11 @@ public final class PortProbes {
 
   private Duration probe() throws IOException {
     var awaited = beginRound();
-    var addresses = targets.get();
-    var channels = new HashMap<Link, SocketChannel>();
-    try (var selector = Selector.open()) {
-      for (var target : addresses.entrySet()) {
-        var channel = SocketChannel.open();
-        channels.put(target.getKey(), channel);
-        dial(channel, target.getValue(), selector);
-      }
-      failing = unconnectedAfter(ANSWER_WAIT, channels, selector);
+    try (var dials = network.dial(targets.get())) {
+      failing = dials.unconnectedAfter(ANSWER_WAIT);
       awaited.complete(null);
-      failing = unconnectedAfter(CONNECT_WAIT, channels, selector);
-    } finally {
-      for (var channel : channels.values()) {
-        channel.close();
-      }
+      failing = dials.unconnectedAfter(CONNECT_WAIT);
     }
     return failing.isEmpty() ? IDLE_PAUSE : FRESH;
-  }
-
-  private static void dial(SocketChannel channel, InetSocketAddress address, Selector selector)
-      throws IOException {
-    channel.configureBlocking(false);
-    try {
-      if (!channel.connect(address)) {
-        channel.register(selector, SelectionKey.OP_CONNECT);
-      }
-    } catch (IOException | UnresolvedAddressException unreachable) {
-      channel.close();
-    }
-  }
-
-  private static Set<Link> unconnectedAfter(
-      Duration wait, Map<Link, SocketChannel> channels, Selector selector) throws IOException {
-    long deadline = System.nanoTime() + wait.toNanos();
-    long leftMillis = wait.toMillis();
-    while (leftMillis > 0
-        && !Thread.currentThread().isInterrupted()
-        && channels.values().stream().anyMatch(SocketChannel::isConnectionPending)) {
-      selector.select(PortProbes::finishConnect, leftMillis);
-      leftMillis = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
-    }
-    // This thread may have been paused past the deadline while the kernel connected.
-    selector.selectNow(PortProbes::finishConnect);
-    return channels.entrySet().stream()
-        .filter(probe -> !probe.getValue().isConnected())
-        .map(Map.Entry::getKey)
-        .collect(Collectors.toUnmodifiableSet());
-  }
-
-  private static void finishConnect(SelectionKey key) {
-    try {
-      if (((SocketChannel) key.channel()).finishConnect()) {
-        key.cancel();
-      }
-    } catch (IOException refused) {
-      // The failure has closed the channel, which therefore counts as unconnected.
-    }
   }
 }

@@ -4,7 +4,6 @@ import coffer.kms.rootkey.RootKeys;
 import coffer.node.cluster.rotation.FolderBinding;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeConfiguration;
-import coffer.node.config.OffsetClock;
 import coffer.node.config.StartException;
 import coffer.node.folder.mirror.Home;
 import coffer.node.folder.part.Flaw;
@@ -19,6 +18,7 @@ import coffer.stage.Reason;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -70,7 +70,7 @@ final class IndexRecovery {
   /** None if a whole part is missing or from another time, which is for {@link PartRecovery}. */
   private static List<GroupRecovery> damagedGroups(
       DataFolder folder, NodeConfiguration settings, Operator operator) throws IOException {
-    var parts = StoreParts.of(folder, settings.rootKey(), OffsetClock.system());
+    var parts = StoreParts.of(folder, settings.rootKey(), Clock.systemUTC());
     if (!parts.flaws().stream()
         .allMatch(flaw -> flaw instanceof Flaw.Missing && flaw.part() != Part.KEYS)) {
       return List.of();
@@ -110,7 +110,7 @@ final class IndexRecovery {
       throws IOException {
     var settings = home.settings();
     var lostAndFound =
-        new LostAndFound(settings.account(), settings.region(), OffsetClock.system().instant());
+        new LostAndFound(settings.account(), settings.region(), Clock.systemUTC().instant());
     try {
       operator.tell("");
       operator.tell("The recovery replaces the damaged files by all that can be read from them.");

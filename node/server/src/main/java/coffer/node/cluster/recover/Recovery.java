@@ -4,12 +4,13 @@ import coffer.kms.rootkey.RootKeys;
 import coffer.node.cluster.join.ClusterAccess;
 import coffer.node.config.DataFolder;
 import coffer.node.config.NodeConfiguration;
-import coffer.node.config.OffsetClock;
 import coffer.node.config.StartException;
 import coffer.node.folder.host.LostKey;
 import coffer.node.folder.mirror.Home;
 import coffer.node.folder.mirror.StoppedMirrors;
 import coffer.node.folder.part.StoreParts;
+import coffer.node.peer.PeerNetwork;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 
@@ -26,7 +27,8 @@ public final class Recovery {
    * @param patience how long a node must be silent to count as lost
    * @throws coffer.node.config.StartException with the reason why nothing was recovered
    */
-  public static void run(NodeConfiguration settings, Duration patience, Operator operator) {
+  public static void run(
+      NodeConfiguration settings, PeerNetwork network, Duration patience, Operator operator) {
     var folder = DataFolder.openUnlocked(settings.data());
     new Fence(folder).requireAdmitted();
     boolean running = DataFolder.inUse(folder.path());
@@ -47,7 +49,7 @@ public final class Recovery {
       operator.tell(
           "This node is alone in its zone. To check or salvage its index, stop it first.");
     }
-    try (var access = ClusterAccess.open(settings, folder)) {
+    try (var access = ClusterAccess.open(settings, folder, network)) {
       new QuorumRecovery(access.calls(), folder.peers(), operator, START_MAX)
           .run(folder.nodeId(), patience);
     }
@@ -66,7 +68,7 @@ public final class Recovery {
     LostKey.restore(configured, home.get());
     if (!IndexRecovery.appliesTo(folder, home.get().zone())
         || !IndexRecovery.run(configured, operator)) {
-      run(home.get(), patience, operator);
+      run(home.get(), PeerNetwork.SOCKETS, patience, operator);
     } else if (!recoveredParts(Home.find(configured), operator)) {
       operator.tell("coffer: recovered. Start the node, and run coffer check --deep");
     }
@@ -75,7 +77,7 @@ public final class Recovery {
   /** False if the parts belong together. */
   private static boolean recoveredParts(NodeConfiguration settings, Operator operator) {
     try (var folder = DataFolder.open(settings.data(), settings.zone())) {
-      var parts = StoreParts.of(folder, settings.rootKey(), OffsetClock.system());
+      var parts = StoreParts.of(folder, settings.rootKey(), Clock.systemUTC());
       var flaws = new ArrayList<>(parts.flaws());
       if (settings.s3() && folder.place().isEmpty() && parts.mayLackChunks()) {
         flaws.add(StoreParts.NO_CHUNKS);

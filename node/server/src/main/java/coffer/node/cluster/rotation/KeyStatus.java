@@ -9,6 +9,7 @@ import coffer.node.config.DataFolder;
 import coffer.node.config.NodeConfiguration;
 import coffer.node.config.StartException;
 import coffer.node.folder.mirror.StoppedShares;
+import coffer.node.peer.PeerNetwork;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +60,7 @@ public final class KeyStatus {
     if (folder.place().isEmpty()) {
       return new PeerKeys(List.of());
     }
-    try (var access = ClusterAccess.open(settings, folder)) {
+    try (var access = ClusterAccess.open(settings, folder, PeerNetwork.SOCKETS)) {
       return PeerKeys.ask(folder.peers(), folder.nodeId(), access.calls()).join();
     }
   }

@@ -10,6 +10,7 @@ import coffer.node.config.StartException;
 import coffer.node.peer.AddressBook;
 import coffer.node.peer.Member;
 import coffer.node.peer.PeerGate;
+import coffer.node.peer.PeerNetwork;
 import coffer.node.peer.PeerNode;
 import coffer.node.peer.Roster;
 import coffer.node.peer.tls.ClusterAuthority;
@@ -64,7 +65,7 @@ final class DiscoveryTest {
     var book = new AddressBook(known);
     var former = book.byId(self.nodeId()).filter(place -> !place.sharesAddress(self));
     book.found(self);
-    var greetings = new Greetings(self, book, node.calls(), node.tls());
+    var greetings = new Greetings(self, book, node.calls(), PeerNetwork.SOCKETS, node.tls());
     node.server().serve(greetings.responder());
     var contact =
         at(join).stream()
@@ -165,7 +166,7 @@ final class DiscoveryTest {
     var addedId = added.member().nodeId();
     var rosters = start(stale, at(stale)).book.rosters();
     rosters.applied(new Roster(1, 5, Set.of(staleId, removedId)));
-    stale.server().guard(new PeerGate(_ -> false, rosters::excludes, _ -> false));
+    stale.guard(new PeerGate(_ -> false, rosters::excludes, _ -> false));
     var leader = start(added, at(stale, added));
     assertTrue(rosters.excludes(addedId));
 
@@ -183,7 +184,7 @@ final class DiscoveryTest {
   void fencedNodeLearnsItAtTheNewAddressOfAnother() {
     var one = node("a");
     var two = node("b");
-    one.server().guard(new PeerGate(two.member().nodeId()::equals, _ -> false, _ -> false));
+    one.guard(new PeerGate(two.member().nodeId()::equals, _ -> false, _ -> false));
     assertTrue(
         assertThrows(StartException.class, () -> start(two, at(two), one))
             .getMessage()

@@ -32,8 +32,8 @@ final class ClusterPaceTest {
           .map(id -> new Member(id, "z", "h", 1, id, Member.State.ACTIVE, id))
           .toList();
 
-  private final Pacing here = new Pacing(PaceLimits.USUAL);
-  private final Pacing there = new Pacing(PaceLimits.USUAL);
+  private final Pacing here = new Pacing(PaceLimits.USUAL, () -> 0, Pacing.Peers.NONE);
+  private final Pacing there = new Pacing(PaceLimits.USUAL, () -> 0, Pacing.Peers.NONE);
   private final ClusterPace a = new ClusterPace(here, new Seen(ALL.get(0), ALL), new Calls());
   private final ClusterPace b = new ClusterPace(there, new Seen(ALL.get(1), ALL), new Calls());
 
@@ -94,7 +94,11 @@ final class ClusterPaceTest {
 
   @Test
   void nodeThatWasReachedIsToldFromOneThatIsDown() {
-    var reports = a.reports().toCompletableFuture().join();
+    var reports =
+        new PeerLoads(new Seen(ALL.get(0), ALL), new Calls())
+            .reports()
+            .toCompletableFuture()
+            .join();
     assertEquals(
         Map.of("b", there.report().length, "starting", 0),
         reports.entrySet().stream()

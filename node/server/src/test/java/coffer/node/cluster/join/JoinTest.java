@@ -19,12 +19,12 @@ import coffer.node.peer.Member;
 import coffer.node.peer.PeerCalls;
 import coffer.node.peer.PeerException;
 import coffer.node.peer.PeerHandler;
+import coffer.node.peer.PeerNetwork;
 import coffer.node.peer.PeerNode;
 import coffer.node.peer.PeerPath;
 import coffer.node.peer.PeerRefusal;
 import coffer.node.peer.ReleasedMessages;
 import coffer.node.peer.Responders;
-import coffer.node.peer.UnauthenticatedCall;
 import coffer.node.peer.tls.ClusterAuthority;
 import coffer.node.peer.tls.NodeName;
 import coffer.store.identity.ConfiguredIdentities.Credentials;
@@ -91,7 +91,8 @@ final class JoinTest {
   }
 
   private JoinReply join(String clusterId, String token) {
-    return JoinClient.join("127.0.0.1", node.server().port(), clusterId, token);
+    return JoinClient.join(
+        PeerNetwork.SOCKETS, "127.0.0.1", node.server().port(), clusterId, token);
   }
 
   private String refusal(String clusterId, String token) {
@@ -239,14 +240,15 @@ final class JoinTest {
       int port = starting.server().port();
       var refused =
           assertThrows(
-              StartException.class, () -> JoinClient.join("127.0.0.1", port, CLUSTER, token));
+              StartException.class,
+              () -> JoinClient.join(PeerNetwork.SOCKETS, "127.0.0.1", port, CLUSTER, token));
       assertTrue(
           refused.getMessage().endsWith("is still starting: try again"), refused.getMessage());
     }
   }
 
   private byte[] post(SSLContext context, String path, byte[] body) throws IOException {
-    return UnauthenticatedCall.post(context, "127.0.0.1", node.server().port(), path, body, 5_000);
+    return PeerNetwork.SOCKETS.post(context, "127.0.0.1", node.server().port(), path, body, 5_000);
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import coffer.node.cluster.report.NodeReport.Group;
 import coffer.node.cluster.report.PeerView.Link;
 import coffer.node.cluster.report.PeerView.Port;
+import coffer.node.peer.PeerNetwork;
 import coffer.node.peer.PeerNode;
 import coffer.worker.Workers;
 import java.net.InetAddress;
@@ -52,7 +53,7 @@ final class PortProbesTest {
               (InetSocketAddress) closed.getLocalSocketAddress(),
               unknown,
               InetSocketAddress.createUnresolved("node.invalid", 1));
-      var probes = new PortProbes(() -> targets, workers);
+      var probes = new PortProbes(() -> targets, PeerNetwork.SOCKETS, workers);
       while (probes.failing().isEmpty()) {
         probes.refresh().get();
         Thread.sleep(10);

@@ -14,6 +14,7 @@ import coffer.node.index.database.IndexRows;
 import coffer.node.index.log.standalone.StandaloneLogs;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.node.runtime.DiskAccess;
 import coffer.node.runtime.Folders;
 import coffer.node.storage.drive.DriveTimeouts;
 import coffer.worker.Workers;
@@ -95,7 +96,7 @@ final class MirroredStore implements AutoCloseable {
     region = new IndexRows(path().resolve("index/region"));
     zone = new IndexRows(path().resolve("index/zone"));
     var groups = Map.of("region", region, "zone", zone);
-    logs = StandaloneLogs.open(path().resolve("raft"), groups);
+    logs = StandaloneLogs.open(path().resolve("raft"), groups, DiskAccess.DIRECT);
     int wanted = settings.drives().size() < 3 ? 1 : 2;
     mirrors =
         Mirrors.start(

@@ -1,6 +1,7 @@
 package coffer.node.storage.disk;
 
 import coffer.durable.DurableFile;
+import coffer.node.runtime.DiskAccess;
 import coffer.node.runtime.DiskErrors;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.ChunkStoreException;
@@ -46,6 +47,7 @@ final class ChunkStore implements AutoCloseable {
   private final Path folder;
   private final Path pending;
   private final Clock clock;
+  private final DiskAccess access;
   private final Violations violations;
   private final SecureRandom random = new SecureRandom();
   private final AtomicLong fileNumber = new AtomicLong();
@@ -70,14 +72,21 @@ final class ChunkStore implements AutoCloseable {
   private volatile WriteMode writeMode = WriteMode.CACHED;
 
   private ChunkStore(
-      Path folder, int drives, Clock clock, boolean raisesFormat, Violations violations)
+      Path folder,
+      int drives,
+      Clock clock,
+      DiskAccess access,
+      boolean raisesFormat,
+      Violations violations)
       throws IOException, RocksDBException {
     this.folder = folder;
     this.pending = folder.resolve("pending");
     this.clock = clock;
     this.violations = violations;
-    this.freeSpace = FreeSpace.of(folder);
-    this.setup = new StoreContents.Setup(folder, drives, raisesFormat, this::moveSoon, violations);
+    this.access = access;
+    this.freeSpace = FreeSpace.of(folder, access);
+    this.setup =
+        new StoreContents.Setup(folder, drives, raisesFormat, access, this::moveSoon, violations);
     this.setAside = new SetAsideFiles(folder, System::nanoTime);
     this.recovery = new StoreRecovery(this, folder);
     this.contents = openContents(setup, recovery);
@@ -90,7 +99,9 @@ final class ChunkStore implements AutoCloseable {
     this.shelved = new ShelvedBlobs(files);
     this.catalogue = new StoredCatalogue(this, contents.database().catalogue(), clock);
     this.mover = new JournalMover(this, pending, setAside, new SharedFileChecks(violations));
-    Thread.ofPlatform().name("coffer-write-trial").daemon().start(this::learnWriteMode);
+    if (access.allowsDirectWrites()) {
+      Thread.ofPlatform().name("coffer-write-trial").daemon().start(this::learnWriteMode);
+    }
     if (isWritable()) {
       moveSoon();
       catalogue.maintain();
@@ -115,25 +126,31 @@ final class ChunkStore implements AutoCloseable {
    * cannot be written opens for reading, until {@link #maintain} has recovered it.
    */
   static ChunkStore open(Path folder, Clock clock) {
-    return openAmong(1, folder, clock, new Violations());
+    return openAmong(1, folder, clock, DiskAccess.DIRECT, new Violations());
   }
 
   /** As {@link #open}, with the share of memory that one of so many drives has. */
-  static ChunkStore openAmong(int drives, Path folder, Clock clock, Violations violations) {
-    return open(drives, folder, clock, true, violations);
+  static ChunkStore openAmong(
+      int drives, Path folder, Clock clock, DiskAccess access, Violations violations) {
+    return open(drives, folder, clock, access, true, violations);
   }
 
   /** As {@link #open}, but the release that wrote the store can still open it afterwards. */
   static ChunkStore openToRead(Path folder, Clock clock) {
-    return open(1, folder, clock, false, new Violations());
+    return open(1, folder, clock, DiskAccess.DIRECT, false, new Violations());
   }
 
   private static ChunkStore open(
-      int drives, Path folder, Clock clock, boolean raisesFormat, Violations violations) {
+      int drives,
+      Path folder,
+      Clock clock,
+      DiskAccess access,
+      boolean raisesFormat,
+      Violations violations) {
     try {
       StoreFormat.requireKnown(folder);
       DurableFile.createFolders(folder);
-      return new ChunkStore(folder, drives, clock, raisesFormat, violations);
+      return new ChunkStore(folder, drives, clock, access, raisesFormat, violations);
     } catch (RocksDBException failed) {
       throw new ChunkStoreException(
           ChunkStoreException.of(failed).kind(),
@@ -429,6 +446,7 @@ final class ChunkStore implements AutoCloseable {
 
   /** Runs {@code use} while preventing the database from being closed. */
   <T extends @Nullable Object> T use(Use<T> use) {
+    access.beforeUse(folder);
     lease.readLock().lock();
     try {
       if (closed) {

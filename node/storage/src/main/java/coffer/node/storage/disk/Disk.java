@@ -3,6 +3,7 @@ package coffer.node.storage.disk;
 import coffer.durable.DurableFile;
 import coffer.node.peer.partition.Catalogue;
 import coffer.node.peer.partition.HeldBlob;
+import coffer.node.runtime.DiskAccess;
 import coffer.node.runtime.Folders;
 import coffer.node.runtime.rocksdb.DatabaseState;
 import coffer.node.storage.BlobId;
@@ -90,7 +91,7 @@ public final class Disk implements LocalBlobs, AutoCloseable {
    * @throws ChunkStoreException when the store cannot even be opened for reading
    */
   public static Disk open(Path folder, Clock clock, ActorSystem<?> system, Workers workers) {
-    return openAmong(1, folder, clock, system, workers, new Violations());
+    return openAmong(1, folder, clock, DiskAccess.DIRECT, system, workers, new Violations());
   }
 
   /**
@@ -102,10 +103,11 @@ public final class Disk implements LocalBlobs, AutoCloseable {
       int drives,
       Path folder,
       Clock clock,
+      DiskAccess access,
       ActorSystem<?> system,
       Workers workers,
       Violations violations) {
-    var store = ChunkStore.openAmong(drives, folder, clock, violations);
+    var store = ChunkStore.openAmong(drives, folder, clock, access, violations);
     try {
       return new Disk(store, new StorageClient(store, drives, system), folder, workers);
     } catch (IllegalStateException terminating) {

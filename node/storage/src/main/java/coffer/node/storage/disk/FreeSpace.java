@@ -1,5 +1,6 @@
 package coffer.node.storage.disk;
 
+import coffer.node.runtime.DiskAccess;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.file.Inodes;
@@ -43,6 +44,7 @@ public final class FreeSpace {
 
   private final Path folder;
   private final FileStore disk;
+  private final DiskAccess access;
   private final long reserveBytes;
   private final long scarceBytes;
   private volatile long usableBytes;
@@ -51,12 +53,14 @@ public final class FreeSpace {
   private volatile boolean outOfInodes;
   private volatile boolean hasLastInodes = true;
 
-  private FreeSpace(Path folder, FileStore disk, long totalBytes) throws IOException {
+  private FreeSpace(Path folder, FileStore disk, DiskAccess access) throws IOException {
+    long totalBytes = disk.getTotalSpace();
     this.folder = folder;
     this.disk = disk;
+    this.access = access;
     this.reserveBytes = reserveOf(totalBytes);
     this.scarceBytes = Math.min(SCARCE_BYTES_MAX, totalBytes / SCARCE_PART);
-    this.usableBytes = disk.getUsableSpace();
+    this.usableBytes = access.usableBytes(folder, disk);
     this.checkedAtNanos = System.nanoTime();
   }
 
@@ -71,9 +75,8 @@ public final class FreeSpace {
   }
 
   /** The guard of the disk that contains the folder. */
-  public static FreeSpace of(Path folder) throws IOException {
-    var disk = Files.getFileStore(folder);
-    return new FreeSpace(folder, disk, disk.getTotalSpace());
+  public static FreeSpace of(Path folder, DiskAccess access) throws IOException {
+    return new FreeSpace(folder, Files.getFileStore(folder), access);
   }
 
   /**
@@ -133,7 +136,7 @@ public final class FreeSpace {
   long usable() {
     if (System.nanoTime() - checkedAtNanos > CHECK_INTERVAL_NANOS) {
       try {
-        usableBytes = disk.getUsableSpace();
+        usableBytes = access.usableBytes(folder, disk);
       } catch (IOException failed) {
         throw new ChunkStoreException(ChunkStoreException.Kind.FAILED, Reason.of(failed));
       }

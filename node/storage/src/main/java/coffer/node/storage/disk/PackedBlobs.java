@@ -1,6 +1,7 @@
 package coffer.node.storage.disk;
 
 import coffer.node.peer.partition.Digest;
+import coffer.node.runtime.DiskAccess;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
@@ -56,12 +57,13 @@ final class PackedBlobs implements AutoCloseable {
    * @param folder of the journal
    * @param onFull called when a journal file has become full
    */
-  PackedBlobs(Path folder, ChunkDatabase db, Runnable onFull, OpenMode mode)
+  PackedBlobs(Path folder, ChunkDatabase db, DiskAccess access, Runnable onFull, OpenMode mode)
       throws IOException, RocksDBException {
     deleted = new DeletedRecords(folder.resolveSibling("deleted"));
     journal =
         Journal.open(
             folder,
+            access,
             LIMITS,
             mode,
             mode == OpenMode.READ ? 0 : PackedTables.highestNumber(db),

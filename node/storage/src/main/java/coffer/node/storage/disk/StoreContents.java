@@ -1,6 +1,7 @@
 package coffer.node.storage.disk;
 
 import coffer.durable.DurableFile;
+import coffer.node.runtime.DiskAccess;
 import coffer.node.runtime.Folders;
 import coffer.node.storage.Invariant;
 import coffer.node.storage.Violations;
@@ -20,7 +21,12 @@ record StoreContents(OpenMode mode, ChunkDatabase database, PackedBlobs packed)
    * @param onFull called when a journal file has become full
    */
   record Setup(
-      Path folder, int drives, boolean raisesFormat, Runnable onFull, Violations violations) {}
+      Path folder,
+      int drives,
+      boolean raisesFormat,
+      DiskAccess access,
+      Runnable onFull,
+      Violations violations) {}
 
   static StoreContents open(Setup setup, OpenMode mode) throws IOException, RocksDBException {
     var folder = setup.folder();
@@ -40,7 +46,8 @@ record StoreContents(OpenMode mode, ChunkDatabase database, PackedBlobs packed)
       return new StoreContents(
           mode,
           database,
-          new PackedBlobs(folder.resolve("journal"), database, setup.onFull(), mode));
+          new PackedBlobs(
+              folder.resolve("journal"), database, setup.access(), setup.onFull(), mode));
     } catch (IOException | RocksDBException | RuntimeException failed) {
       database.close();
       if (failed instanceof UnreadRecordException) {

@@ -260,6 +260,7 @@ final class DriveList {
                 getsMore ? set.sharing() : 1,
                 chunks,
                 setup.clock(),
+                setup.disks(),
                 setup.system(),
                 setup.workers(),
                 set.violations);

@@ -1,5 +1,6 @@
 package coffer.node.storage.drive;
 
+import coffer.node.runtime.DiskAccess;
 import coffer.node.runtime.pace.Throttle;
 import coffer.stage.Reason;
 import coffer.worker.Workers;
@@ -29,6 +30,7 @@ public record DriveSetup(
     String node,
     boolean standalone,
     Clock clock,
+    DiskAccess disks,
     ActorSystem<?> system,
     Throttle throttle,
     Runnable dataOpened,

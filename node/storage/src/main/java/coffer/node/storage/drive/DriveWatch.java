@@ -331,7 +331,13 @@ final class DriveWatch {
     var setup = set.setup;
     try {
       return Disk.openAmong(
-          set.sharing(), store, setup.clock(), setup.system(), setup.workers(), set.violations);
+          set.sharing(),
+          store,
+          setup.clock(),
+          setup.disks(),
+          setup.system(),
+          setup.workers(),
+          set.violations);
     } catch (ChunkStoreException failed) {
       if (setup.standalone()) {
         throw failed;
@@ -339,7 +345,13 @@ final class DriveWatch {
       Disk.setAside(drive.folder.chunks(), setup.clock(), failed);
       drive.folder.stamp(set.identity(drive.known().id()));
       return Disk.openAmong(
-          set.sharing(), store, setup.clock(), setup.system(), setup.workers(), set.violations);
+          set.sharing(),
+          store,
+          setup.clock(),
+          setup.disks(),
+          setup.system(),
+          setup.workers(),
+          set.violations);
     }
   }
 

@@ -64,7 +64,7 @@ public final class Drives implements LocalBlobs, AutoCloseable {
     catalogue = new UnionCatalogue(set, () -> Optional.ofNullable(only()));
     rebalancer = new Rebalancer(set, list, writes, catalogue);
     commands = new DriveCommands(set, list, rebalancer);
-    home = FreeSpace.of(set.setup.home());
+    home = FreeSpace.of(set.setup.home(), set.setup.disks());
   }
 
   /**

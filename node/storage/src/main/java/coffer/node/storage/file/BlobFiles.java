@@ -1,6 +1,7 @@
 package coffer.node.storage.file;
 
 import coffer.durable.DurableFile;
+import coffer.node.peer.placement.TableSizes;
 import coffer.node.runtime.DiskErrors;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.BlobStore;
@@ -44,7 +45,7 @@ public final class BlobFiles {
   private static final String SUFFIX = ".blob";
 
   /** Folders are numbered from 0 to one less than this. */
-  public static final int FOLDER_COUNT = 256;
+  public static final int FOLDER_COUNT = TableSizes.ofJvm().blobFolders();
 
   /**
    * The time that has a folder of its own, as a power of two in milliseconds: 17 minutes. Changes

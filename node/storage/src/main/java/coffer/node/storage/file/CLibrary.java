@@ -11,6 +11,9 @@ final class CLibrary {
   /** Links a function; throws a RuntimeException if this system lacks it. */
   @SuppressWarnings("restricted")
   static MethodHandle function(String name, FunctionDescriptor type, Linker.Option... options) {
+    if (!Boolean.parseBoolean(System.getProperty("coffer.system-calls", "true"))) {
+      throw new UnsupportedOperationException("coffer.system-calls is false");
+    }
     var linker = Linker.nativeLinker();
     return linker.downcallHandle(linker.defaultLookup().find(name).orElseThrow(), type, options);
   }

@@ -1,6 +1,7 @@
 package coffer.node.storage.journal;
 
 import coffer.durable.DurableFile;
+import coffer.node.runtime.DiskAccess;
 import coffer.node.runtime.Folders;
 import coffer.node.runtime.mark.Watermark;
 import java.io.IOException;
@@ -50,6 +51,7 @@ public final class Journal implements AutoCloseable {
   public record Limits(int fileBytes, int bodyBytesMax, int fileRecords) {}
 
   private final Path folder;
+  private final DiskAccess access;
   private final Object folderInode;
   private final Limits limits;
 
@@ -74,9 +76,11 @@ public final class Journal implements AutoCloseable {
   /** Files with lower numbers are deleted when they are retired, and not kept to be overwritten. */
   private volatile long reusableFrom;
 
-  private Journal(Path folder, Limits limits, @Nullable Watermark watermark, Runnable onFull)
+  private Journal(
+      Path folder, DiskAccess access, Limits limits, @Nullable Watermark watermark, Runnable onFull)
       throws IOException {
     this.folder = folder;
+    this.access = access;
     this.folderInode = Folders.inodeOf(folder);
     this.limits = limits;
     this.watermark = watermark;
@@ -95,14 +99,20 @@ public final class Journal implements AutoCloseable {
    * @param onFull called by an appending thread when a file has become full
    */
   public static Journal open(
-      Path folder, Limits limits, OpenMode mode, long after, Replay replay, Runnable onFull)
+      Path folder,
+      DiskAccess access,
+      Limits limits,
+      OpenMode mode,
+      long after,
+      Replay replay,
+      Runnable onFull)
       throws IOException {
     boolean writes = mode != OpenMode.READ;
     if (writes) {
       DurableFile.createFolders(folder);
     }
     var watermark = writes ? Watermark.open(folder.resolve("watermark")) : null;
-    var journal = new Journal(folder, limits, watermark, onFull);
+    var journal = new Journal(folder, access, limits, watermark, onFull);
     try {
       // A number is never used twice, even if its file is lost: its records would count as flushed.
       long last = Math.max(after, watermark == null ? 0 : watermark.sequence() >>> 32);
@@ -393,6 +403,7 @@ public final class Journal implements AutoCloseable {
       end = sequence(current().number(), current().end());
     }
     try {
+      access.beforeFlush();
       for (var file : written) {
         file.flush();
       }

@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -72,8 +73,7 @@ public final class Healing implements DamageReports, AutoCloseable {
   private final AppliedBlobs applied = new AppliedBlobs();
   private final Shortfall shortfall = new Shortfall();
   private final AtomicLong suspected = new AtomicLong();
-  private Consumer<String> leftOpen = blobId -> {};
-  private Predicate<String> leads = group -> false;
+  private final List<Consumer<String>> openBlobListeners = new CopyOnWriteArrayList<>();
 
   /**
    * What the repair works with.
@@ -81,6 +81,8 @@ public final class Healing implements DamageReports, AutoCloseable {
    * @param list its only view of the index
    * @param copies is started and closed with the repair
    * @param throttle of the copying
+   * @param leads whether this node leads the group of a name, and so tells nodes without a replica
+   *     of their new blobs
    */
   public record Parts(
       LocalBlobs local,
@@ -89,7 +91,8 @@ public final class Healing implements DamageReports, AutoCloseable {
       ClusterView view,
       BlobList list,
       LocalCopies copies,
-      Throttle throttle) {}
+      Throttle throttle,
+      Predicate<String> leads) {}
 
   /**
    * The progress of the repair.
@@ -173,20 +176,9 @@ public final class Healing implements DamageReports, AutoCloseable {
         Thread.ofPlatform().name("coffer-repair-", 0).daemon().factory());
   }
 
-  /**
-   * @param listener receives blobs that rows refer to and that are still being written here; set
-   *     before {@link #start}
-   */
+  /** Adds a listener for blobs that rows refer to and that are still being written here. */
   public void onOpenBlobs(Consumer<String> listener) {
-    leftOpen = listener;
-  }
-
-  /**
-   * @param leading whether this node leads the group of a name, and so tells nodes without a
-   *     replica of their new blobs; set before {@link #start}
-   */
-  public void sendNoticesOf(Predicate<String> leading) {
-    leads = leading;
+    openBlobListeners.add(listener);
   }
 
   /** The answers to the repair of other nodes. */
@@ -321,7 +313,7 @@ public final class Healing implements DamageReports, AutoCloseable {
   }
 
   private void followUp() {
-    notices.send(leads);
+    notices.send(parts.leads());
     var now = clock.instant();
     schedule.mapIs(view.map(), now);
     try {
@@ -388,7 +380,7 @@ public final class Healing implements DamageReports, AutoCloseable {
   }
 
   private void stillOpen(Scope scope, PieceId piece) {
-    leftOpen.accept(piece.text());
+    openBlobListeners.forEach(listener -> listener.accept(piece.text()));
     applied(scope, piece.blobId());
   }
 

@@ -56,19 +56,29 @@ public final class LayoutBlobStore implements BlobStore {
   private final PieceReader.Parts reads;
   private final GarbageQueues garbage;
 
-  private volatile Optional<Consumer<PlacedBlob>> placements = Optional.empty();
-  private volatile Optional<Discards> discards = Optional.empty();
+  private final Optional<Discards> discards;
+
+  /**
+   * The index that refers to the blobs of a store.
+   *
+   * @param placed learns where each new blob was flushed; it must not block
+   * @param blobs is asked before the blob of a failed write is deleted
+   * @param workers gets the worker that deletes those blobs
+   */
+  public record Index(Consumer<PlacedBlob> placed, BlobList blobs, Workers workers) {}
 
   /**
    * @param suspects receives reports of missing or damaged pieces on this node
+   * @param index empty where nothing refers to the blobs
    */
   public LayoutBlobStore(
       LocalBlobs local,
       ChunkCalls calls,
       ClusterView view,
       DamageReports suspects,
-      MinRedundancy minimum) {
-    this(local, calls, view, suspects, minimum, CodingResources.ofProcess());
+      MinRedundancy minimum,
+      Optional<Index> index) {
+    this(local, calls, view, suspects, minimum, index, CodingResources.ofProcess());
   }
 
   /** With threads, memory and a clock of the caller's choice. */
@@ -78,6 +88,7 @@ public final class LayoutBlobStore implements BlobStore {
       ClusterView view,
       DamageReports suspects,
       MinRedundancy minimum,
+      Optional<Index> index,
       CodingResources resources) {
     this.minimum = minimum;
     this.local = local;
@@ -93,7 +104,7 @@ public final class LayoutBlobStore implements BlobStore {
             view,
             minimum,
             resources,
-            blob -> placements.ifPresent(listener -> listener.accept(blob)),
+            blob -> index.ifPresent(of -> of.placed().accept(blob)),
             this::discard);
     garbage = new GarbageQueues(local, calls, view, resources.nanoTime());
 
@@ -101,12 +112,7 @@ public final class LayoutBlobStore implements BlobStore {
     reads =
         new PieceReader.Parts(
             local, pieces, view, this::report, new ReadTimes(resources.nanoTime()), resources);
-  }
-
-  /** The store of a standalone node, with any number of drives. */
-  public static LayoutBlobStore standalone(
-      LocalBlobs local, ClusterView view, DamageReports suspects, MinRedundancy minimum) {
-    return new LayoutBlobStore(local, ChunkCalls.none(), view, suspects, minimum);
+    discards = index.map(of -> new Discards(this, of.blobs(), local.violations(), of.workers()));
   }
 
   @Override
@@ -129,16 +135,6 @@ public final class LayoutBlobStore implements BlobStore {
     return map.members().size() == 1
         && isSelf(map.members().getFirst())
         && map.layout(scope).isEmpty();
-  }
-
-  /** Sets the listener that learns where each new blob was flushed; it must not block. */
-  public void onPlaced(Consumer<PlacedBlob> listener) {
-    placements = Optional.of(listener);
-  }
-
-  /** Has each blob of a failed write looked up in the list before it is deleted. */
-  public void checkDiscards(BlobList list, Workers workers) {
-    discards = Optional.of(new Discards(this, list, local.violations(), workers));
   }
 
   @Override

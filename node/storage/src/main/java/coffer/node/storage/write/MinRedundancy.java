@@ -15,24 +15,26 @@ import java.util.function.IntSupplier;
  */
 public final class MinRedundancy {
   private final int spare;
-  private volatile IntSupplier mirrors = () -> Integer.MAX_VALUE;
+  private final IntSupplier mirrors;
 
   /**
    * @param spare number of pieces that each new blob must be able to lose
    */
   public MinRedundancy(int spare) {
+    this(spare, () -> Integer.MAX_VALUE);
+  }
+
+  /**
+   * Also demands that many current mirrors of a standalone node, since its rows have the objects'
+   * keys.
+   */
+  public MinRedundancy(int spare, IntSupplier mirrors) {
     this.spare = spare;
+    this.mirrors = mirrors;
   }
 
   public int spare() {
     return spare;
-  }
-
-  /**
-   * Demands as many current mirrors of a standalone node, since its rows have the objects' keys.
-   */
-  public void includeMirrors(IntSupplier current) {
-    mirrors = current;
   }
 
   /**

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.runtime.DiskAccess;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.ChunkStoreException;
 import coffer.node.storage.ChunkStoreException.Kind;
@@ -314,7 +315,7 @@ final class PackedBlobsTest {
   }
 
   private ChunkStore open() {
-    return ChunkStore.openAmong(1, folder.resolve("store"), CLOCK, violations);
+    return ChunkStore.openAmong(1, folder.resolve("store"), CLOCK, DiskAccess.DIRECT, violations);
   }
 
   private static OpenBlob begin(ChunkStore store, int chunks) {

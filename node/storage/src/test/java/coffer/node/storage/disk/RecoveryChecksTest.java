@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.runtime.DiskAccess;
 import coffer.node.storage.BlobId;
 import coffer.node.storage.BlobId.Lane;
 import coffer.node.storage.ChunkStoreException;
@@ -32,7 +33,8 @@ final class RecoveryChecksTest {
   private final Violations violations = new Violations();
 
   private ChunkStore open() {
-    return ChunkStore.openAmong(1, folder.resolve("store"), Clock.systemUTC(), violations);
+    return ChunkStore.openAmong(
+        1, folder.resolve("store"), Clock.systemUTC(), DiskAccess.DIRECT, violations);
   }
 
   /** Writes a blob, and moves it to a table if it is packed. */
@@ -124,7 +126,9 @@ final class RecoveryChecksTest {
     var body = new byte[ChunkLayout.CHUNK_BYTES + 1];
     var limits = new Journal.Limits(1 << 24, body.length, 10);
     var journals = folder.resolve("store/journal");
-    try (var journal = Journal.open(journals, limits, OpenMode.WRITE, 0, (_, _) -> {}, () -> {})) {
+    try (var journal =
+        Journal.open(
+            journals, DiskAccess.DIRECT, limits, OpenMode.WRITE, 0, (_, _) -> {}, () -> {})) {
       journal.append(new byte[1], body, body.length, _ -> {});
     }
     var file = StoreFolders.journalFiles(journals).getLast();

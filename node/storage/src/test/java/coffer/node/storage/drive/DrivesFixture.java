@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import coffer.node.peer.placement.Code;
 import coffer.node.peer.placement.PieceId;
+import coffer.node.runtime.DiskAccess;
 import coffer.node.runtime.LiveFolder;
 import coffer.node.runtime.pace.Throttle;
 import coffer.node.storage.BlobId;
@@ -106,6 +107,7 @@ abstract class DrivesFixture {
         node,
         standalone,
         Clock.systemUTC(),
+        DiskAccess.DIRECT,
         system,
         bytes -> throttle.take(bytes),
         () -> {},

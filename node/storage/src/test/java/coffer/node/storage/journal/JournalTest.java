@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.runtime.DiskAccess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -41,6 +42,7 @@ final class JournalTest {
     replayed.clear();
     return Journal.open(
         folder,
+        DiskAccess.DIRECT,
         LIMITS,
         mode,
         0,

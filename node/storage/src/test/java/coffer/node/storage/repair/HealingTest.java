@@ -300,7 +300,7 @@ final class HealingTest {
             node.disk,
             node.disk::catalogue,
             copies,
-            new Pacing(PaceLimits.USUAL),
+            new Pacing(PaceLimits.USUAL, () -> 0, Pacing.Peers.NONE),
             Optional.empty(),
             InstantSource.system());
     scrub.pass();

@@ -402,7 +402,7 @@ final class LayoutRepairTest {
             disk,
             disk::catalogue,
             copies,
-            new Pacing(PaceLimits.USUAL),
+            new Pacing(PaceLimits.USUAL, () -> 0, Pacing.Peers.NONE),
             Optional.empty(),
             InstantSource.system());
 

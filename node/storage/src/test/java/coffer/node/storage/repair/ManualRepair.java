@@ -49,6 +49,10 @@ public final class ManualRepair {
   final Map<Node, BlobList> lists = new HashMap<>();
 
   private final MemoryCluster cluster;
+
+  /** The nodes that lead all groups. */
+  final Set<Node> leaders = new HashSet<>();
+
   private final Map<Node, Healing> healing = new HashMap<>();
   private final Map<Node, Quarantine> quarantines = new HashMap<>();
   private final Map<Node, Sweep> sweeps = new HashMap<>();
@@ -109,7 +113,8 @@ public final class ManualRepair {
                     node,
                     lists.getOrDefault(node, list),
                     new LocalCopies(node.disk, Optional.empty(), new Workers()),
-                    bytes -> throttle.take(bytes)),
+                    bytes -> throttle.take(bytes),
+                    _ -> leaders.contains(node)),
                 HealingSettings.usual(),
                 cluster.time.clock(),
                 Duration.ofMinutes(1),

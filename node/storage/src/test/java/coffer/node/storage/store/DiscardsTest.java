@@ -26,7 +26,7 @@ final class DiscardsTest {
 
   private void discard(BlobList list, String... blobIds) {
     try (var workers = new Workers()) {
-      gateway.blobs.checkDiscards(list, workers);
+      gateway.useIndex(new LayoutBlobStore.Index(_ -> {}, list, workers));
       List.of(blobIds).forEach(blobId -> gateway.blobs.discard(REGION, blobId));
       workers.runNow("discarding failed writes", Duration.ofSeconds(30));
     }

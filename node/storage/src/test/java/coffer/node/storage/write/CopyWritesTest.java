@@ -12,10 +12,12 @@ import coffer.node.peer.placement.Scope;
 import coffer.node.storage.BlobStore;
 import coffer.node.storage.MemoryCluster;
 import coffer.node.storage.StoredRange;
+import coffer.node.storage.piece.ChunkCalls;
 import coffer.node.storage.store.LayoutBlobStore;
 import coffer.store.Failure;
 import coffer.store.StoreException;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
@@ -154,7 +156,14 @@ final class CopyWritesTest {
   @Test
   void restoreIsNotRefusedForARedundancyThatTheStoreCannotGive() {
     var node = new MemoryCluster(1, 1).node(0);
-    var demanding = LayoutBlobStore.standalone(node.disk, node, (_, _) -> {}, new MinRedundancy(1));
+    var demanding =
+        new LayoutBlobStore(
+            node.disk,
+            ChunkCalls.none(),
+            node,
+            (_, _) -> {},
+            new MinRedundancy(1),
+            Optional.empty());
     assertThrows(StoreException.class, () -> demanding.begin(REGION, OptionalLong.of(9)));
     var blob = demanding.restore(REGION, node.disk.newBlobId(OptionalLong.of(9)), 9);
     get(blob.append(new byte[9], 9));

@@ -8,11 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.peer.partition.MemoryBlobList;
 import coffer.node.peer.placement.PlacedBlob;
 import coffer.node.storage.BlobWriter;
 import coffer.node.storage.MemoryCluster;
 import coffer.node.storage.piece.ChunkHandler;
+import coffer.node.storage.store.LayoutBlobStore;
 import coffer.store.Failure;
+import coffer.worker.Workers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,12 +23,14 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class RestartingBlobTest {
+  @AutoClose private final Workers workers = new Workers();
   private static final long LENGTH = 17L * CHUNK + 1;
 
   private final MemoryCluster cluster = new MemoryCluster(3, 1, 3).coded("5+4");
@@ -85,7 +90,13 @@ final class RestartingBlobTest {
   @Test
   void placesAreReportedForTheBlobThatIsCommitted() {
     var placed = new ArrayList<PlacedBlob>();
-    gateway.blobs.onPlaced(placed::add);
+    // The list cannot be read, so the worker for discarded blobs leaves the cluster alone.
+    var unreadable =
+        new MemoryBlobList(
+            () -> {
+              throw new IllegalStateException("no rows");
+            });
+    gateway.useIndex(new LayoutBlobStore.Index(placed::add, unreadable, workers));
     assertEquals(get(cluster.transfers.upload(gateway, LENGTH)), placed.getLast().blobId());
     assertEquals(9, placed.getLast().holders().size());
     assertEquals(5, placed.getLast().needed());

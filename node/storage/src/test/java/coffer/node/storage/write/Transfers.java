@@ -25,6 +25,7 @@ import coffer.store.StoreException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
@@ -74,8 +75,12 @@ public final class Transfers {
 
   /** Creates a node's store, which codes on the caller's thread and goes by the cluster's time. */
   public LayoutBlobStore blobStore(
-      LocalBlobs disk, ChunkCalls calls, ClusterView view, DamageReports reports) {
-    return new LayoutBlobStore(disk, calls, view, reports, new MinRedundancy(0), resources);
+      LocalBlobs disk,
+      ChunkCalls calls,
+      ClusterView view,
+      DamageReports reports,
+      Optional<LayoutBlobStore.Index> index) {
+    return new LayoutBlobStore(disk, calls, view, reports, new MinRedundancy(0), index, resources);
   }
 
   /** Lets every writer look at its nodes and its client so many times. */

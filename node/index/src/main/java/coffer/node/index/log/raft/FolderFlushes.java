@@ -1,6 +1,7 @@
 package coffer.node.index.log.raft;
 
 import coffer.durable.DurableFile;
+import coffer.node.runtime.DiskAccess;
 import coffer.stage.Reason;
 import java.io.IOException;
 import java.lang.reflect.Field;
@@ -46,12 +47,14 @@ final class FolderFlushes implements StateMachine.DataApi {
 
   private final Path folder;
   private final Object writer;
+  private final DiskAccess disks;
 
   // Only the thread of the log's writer uses these two.
   private @Nullable Object namedSegment;
   private @Nullable IOException failure;
 
-  private FolderFlushes(Path folder, Object writer) {
+  private FolderFlushes(Path folder, Object writer, DiskAccess disks) {
+    this.disks = disks;
     this.folder = folder;
     this.writer = writer;
   }
@@ -61,11 +64,12 @@ final class FolderFlushes implements StateMachine.DataApi {
    *
    * @return what the state machine must give Ratis as its {@link StateMachine#data}
    */
-  static FolderFlushes open(RaftServer.Division replica, RaftStorage storage) {
+  static FolderFlushes open(RaftServer.Division replica, RaftStorage storage, DiskAccess disks) {
     var opener = (Supplier<?>) RatisInternals.get(OPENER, RatisInternals.get(STATE, replica));
     var log = Objects.requireNonNull(opener.get());
     var writer = RatisInternals.get(WRITER, log);
-    var flushes = new FolderFlushes(storage.getStorageDir().getCurrentDir().toPath(), writer);
+    var flushes =
+        new FolderFlushes(storage.getStorageDir().getCurrentDir().toPath(), writer, disks);
     var original = (Runnable) RatisInternals.get(AFTER_STEP, writer);
     Runnable afterStep =
         () -> {
@@ -87,6 +91,7 @@ final class FolderFlushes implements StateMachine.DataApi {
   /** Ratis calls this before each flush of entries, and fails the log if this fails. */
   @Override
   public CompletableFuture<Void> flush(long index) {
+    disks.beforeFlush();
     var segment = RatisInternals.get(OPEN_SEGMENT, writer);
     if (!segment.equals(namedSegment)) {
       namedSegment = segment;

@@ -1,5 +1,6 @@
 package coffer.node.index.log.raft;
 
+import coffer.node.index.log.LogGate;
 import coffer.node.index.log.LogGroup;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
@@ -139,11 +140,7 @@ final class GatedServer {
   /** A real vote follows a successful pre-vote, or a transfer that the leader has asked for. */
   private boolean waitsForLeader(RequestVoteRequestProto vote) {
     var request = vote.getServerRequest();
-    return vote.getPreVote()
-        && leader(request)
-            .denies(
-                sender(request),
-                peer -> addresses.of(peer).filter(PausedLeader::listens).isPresent());
+    return vote.getPreVote() && leader(request).denies(sender(request), addresses::listens);
   }
 
   /** Of a group that exists. */

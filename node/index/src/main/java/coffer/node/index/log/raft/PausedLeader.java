@@ -1,14 +1,9 @@
 package coffer.node.index.log.raft;
 
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import org.apache.ratis.util.NetUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,11 +18,6 @@ import org.jspecify.annotations.Nullable;
 final class PausedLeader {
   /** The longest pause that causes no election. */
   static final Duration PAUSE_MAX = Duration.ofSeconds(2);
-
-  private static final int CONNECT_MILLIS = 100;
-
-  /** A proxy accepts for a dead process too, and then closes the connection. */
-  private static final int CLOSE_MILLIS = 50;
 
   private final LongSupplier nanoTime;
   private volatile @Nullable Heard last;
@@ -60,21 +50,5 @@ final class PausedLeader {
         && !heard.leader.equals(candidate)
         && nanoTime.getAsLong() - heard.at < PAUSE_MAX.toNanos()
         && listens.test(heard.leader);
-  }
-
-  /** Whether a process has the port open. Blocks for up to 150 ms. */
-  static boolean listens(String address) {
-    try (var socket = new Socket()) {
-      InetSocketAddress port = NetUtils.createSocketAddr(address);
-      socket.connect(port, CONNECT_MILLIS);
-      socket.setSoTimeout(CLOSE_MILLIS);
-      try {
-        return socket.getInputStream().read() >= 0;
-      } catch (SocketTimeoutException stillOpen) {
-        return true;
-      }
-    } catch (IOException | IllegalArgumentException closed) {
-      return false;
-    }
   }
 }

@@ -1,6 +1,8 @@
 package coffer.node.index.log.raft;
 
 import coffer.node.index.log.LogPeer;
+import coffer.node.index.log.RaftTransport;
+import coffer.node.peer.PeerNetwork;
 import coffer.stage.Reason;
 import java.io.Closeable;
 import java.io.IOException;
@@ -14,6 +16,7 @@ import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.util.NetUtils;
 import org.apache.ratis.util.PeerProxyMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,23 +35,30 @@ final class PeerAddresses {
   private static final Logger LOG = LoggerFactory.getLogger(PeerAddresses.class);
 
   private final Function<String, Optional<LogPeer>> locations;
+  private final PeerNetwork network;
   private final Map<String, String> current = new ConcurrentHashMap<>();
   private volatile @Nullable GrpcServicesImpl rpc;
 
   /**
    * @param locations go before the addresses in a configuration
    */
-  PeerAddresses(Function<String, Optional<LogPeer>> locations) {
-    this.locations = locations;
+  PeerAddresses(RaftTransport transport) {
+    locations = transport.locations();
+    network = transport.network();
   }
 
   void attach(GrpcServices services) {
     rpc = (GrpcServicesImpl) services;
   }
 
-  /** The address at which a member was last known, as {@code host:port}. */
-  Optional<String> of(String peer) {
-    return Optional.ofNullable(current.get(peer));
+  /** Whether a peer has its port open, even if its process is paused. Blocks for a moment. */
+  boolean listens(String peer) {
+    var address = current.get(peer);
+    try {
+      return address != null && network.listens(NetUtils.createSocketAddr(address));
+    } catch (IllegalArgumentException malformed) {
+      return false;
+    }
   }
 
   /** Replaces the connection to a peer. The old one takes seconds to close, in the background. */

@@ -3,11 +3,12 @@ package coffer.node.index.log.raft;
 import coffer.node.index.log.DamagedLogException;
 import coffer.node.index.log.LogGroup;
 import coffer.node.index.log.LogPeer;
-import coffer.node.index.log.PeerTransport;
+import coffer.node.index.log.RaftTransport;
 import coffer.node.index.log.ReplicatedLog;
 import coffer.node.index.log.ReplicatedLogs;
 import coffer.node.index.log.file.LogFiles;
 import coffer.node.index.log.file.LogWatermark;
+import coffer.node.runtime.DiskAccess;
 import coffer.stage.Reason;
 import coffer.worker.Workers;
 import java.io.IOException;
@@ -50,10 +51,11 @@ public final class RatisServer implements ReplicatedLogs {
       LogGroup group,
       RatisLog log,
       LogWatermark mark,
-      SnapshotInstall snapshots) {
+      SnapshotInstall snapshots,
+      DiskAccess disks) {
 
     RatisStateMachine machine() {
-      return new RatisStateMachine(group, mark, log, snapshots);
+      return new RatisStateMachine(group, mark, log, snapshots, disks);
     }
 
     void attach(RaftServer server, RaftFolder folder, GatedServer inbound) {
@@ -89,19 +91,24 @@ public final class RatisServer implements ReplicatedLogs {
    * @throws DamagedLogException when one has lost acknowledged entries
    */
   public static RatisServer start(
-      Path directory, Map<String, LogGroup> groups, PeerTransport transport, Workers workers) {
-    return start(directory, groups, transport, workers, properties -> {});
+      Path directory,
+      Map<String, LogGroup> groups,
+      RaftTransport transport,
+      DiskAccess disks,
+      Workers workers) {
+    return start(directory, groups, transport, disks, workers, properties -> {});
   }
 
   /** Allows tests to change the settings, for smaller logs. */
   public static RatisServer start(
       Path directory,
       Map<String, LogGroup> groups,
-      PeerTransport transport,
+      RaftTransport transport,
+      DiskAccess disks,
       Workers workers,
       Consumer<RaftProperties> settings) {
     try {
-      return open(RaftFolder.made(directory), groups, transport, workers, settings);
+      return open(RaftFolder.made(directory), groups, transport, disks, workers, settings);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot start the replicated log in " + directory, e);
     } catch (CompletionException e) {
@@ -116,12 +123,13 @@ public final class RatisServer implements ReplicatedLogs {
   private static RatisServer open(
       RaftFolder folder,
       Map<String, LogGroup> groups,
-      PeerTransport transport,
+      RaftTransport transport,
+      DiskAccess disks,
       Workers workers,
       Consumer<RaftProperties> settings)
       throws IOException, InterruptedException {
     var followers = new FollowerProgress();
-    var addresses = new PeerAddresses(transport.locations());
+    var addresses = new PeerAddresses(transport);
     var replicas = new LinkedHashMap<RaftGroupId, Replica>();
     try {
       for (var entry : groups.entrySet()) {
@@ -138,7 +146,8 @@ public final class RatisServer implements ReplicatedLogs {
                 new RatisLog(
                     id, followers, voter -> entry.getValue().terms().ask(entry.getKey(), voter)),
                 mark,
-                new SnapshotInstall(entry.getKey(), entry.getValue())));
+                new SnapshotInstall(entry.getKey(), entry.getValue()),
+                disks));
         new VotedTerm(folder.group(id)).restore(folder.peer().toString());
         ForcedQuorum.applyIfRequested(folder, entry.getKey(), entry.getValue().applier().durable());
         LogFiles.requireVoters(folder.log(id));
@@ -272,7 +281,7 @@ public final class RatisServer implements ReplicatedLogs {
     new RaftFolder(directory).forget();
   }
 
-  private static RaftPeer peer(RaftPeerId id, PeerTransport transport) {
+  private static RaftPeer peer(RaftPeerId id, RaftTransport transport) {
     var listening = transport.address();
     var self = new LogPeer(id.toString(), listening.getHostString(), listening.getPort());
     return RaftPeer.newBuilder().setId(id).setAddress(RatisPeers.address(self)).build();

@@ -1,6 +1,6 @@
 package coffer.node.index.log.raft;
 
-import coffer.node.index.log.PeerTransport;
+import coffer.node.index.log.RaftTransport;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -28,7 +28,7 @@ public final class RatisSettings {
 
   private RatisSettings() {}
 
-  static RaftProperties properties(Path directory, PeerTransport transport) {
+  static RaftProperties properties(Path directory, RaftTransport transport) {
     var properties = new RaftProperties();
     // Both default to the temporary folder.
     RaftServerConfigKeys.setStorageDir(properties, List.of(directory.toFile()));
@@ -72,7 +72,7 @@ public final class RatisSettings {
     return properties;
   }
 
-  private static void amongPeers(RaftProperties properties, PeerTransport transport) {
+  private static void amongPeers(RaftProperties properties, RaftTransport transport) {
     RaftConfigKeys.Rpc.setType(properties, new MutualTlsRpc());
     GrpcConfigKeys.Server.setHost(properties, transport.address().getAddress().getHostAddress());
     GrpcConfigKeys.Server.setPort(properties, transport.address().getPort());
@@ -99,7 +99,7 @@ public final class RatisSettings {
   }
 
   static Parameters parameters(
-      PeerTransport transport, FollowerProgress followers, PeerAddresses addresses) {
+      RaftTransport transport, FollowerProgress followers, PeerAddresses addresses) {
     var parameters = new Parameters();
     parameters.put(FollowerProgress.KEY, followers, FollowerProgress.class);
     parameters.put(PeerAddresses.KEY, addresses, PeerAddresses.class);

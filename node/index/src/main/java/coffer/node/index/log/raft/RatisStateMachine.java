@@ -6,6 +6,7 @@ import coffer.node.index.log.LogGroup;
 import coffer.node.index.log.LogPosition;
 import coffer.node.index.log.ReplicatedLog.Leadership;
 import coffer.node.index.log.file.LogWatermark;
+import coffer.node.runtime.DiskAccess;
 import coffer.node.runtime.DiskErrors;
 import java.io.IOException;
 import java.util.Collection;
@@ -58,6 +59,7 @@ final class RatisStateMachine extends BaseStateMachine {
   private final LogWatermark mark;
   private final RatisLog log;
   private final SnapshotInstall snapshots;
+  private final DiskAccess disks;
   private volatile @Nullable RaftServer server;
   private volatile @Nullable RaftGroupId group;
   private volatile @Nullable FolderFlushes flushes;
@@ -73,7 +75,9 @@ final class RatisStateMachine extends BaseStateMachine {
    */
   private long snapshotsFrom = System.nanoTime();
 
-  RatisStateMachine(LogGroup of, LogWatermark mark, RatisLog log, SnapshotInstall snapshots) {
+  RatisStateMachine(
+      LogGroup of, LogWatermark mark, RatisLog log, SnapshotInstall snapshots, DiskAccess disks) {
+    this.disks = disks;
     applier = of.applier();
     catchUp = of.catchUp();
     reported = applier.durable();
@@ -90,7 +94,7 @@ final class RatisStateMachine extends BaseStateMachine {
     group = groupId;
     startAtDurable();
     getLifeCycle().startAndTransition(() -> {});
-    flushes = FolderFlushes.open(raftServer.getDivision(groupId), storage);
+    flushes = FolderFlushes.open(raftServer.getDivision(groupId), storage, disks);
   }
 
   @Override

@@ -16,6 +16,7 @@ import coffer.node.index.log.file.SegmentFile;
 import coffer.node.index.log.file.SegmentWriter;
 import coffer.node.index.log.raft.RaftFolder;
 import coffer.node.index.log.raft.RatisEntry;
+import coffer.node.runtime.DiskAccess;
 import coffer.node.runtime.DiskErrors;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -56,6 +57,7 @@ public final class StandaloneLog implements ReplicatedLog, AutoCloseable {
   private final VoterTerm self;
   private final LogApplier applier;
   private final LogWatermark mark;
+  private final DiskAccess disks;
   private final SegmentWriter writer;
   private final StandaloneSnapshots snapshots;
   private final ClientId client = ClientId.randomId();
@@ -72,7 +74,9 @@ public final class StandaloneLog implements ReplicatedLog, AutoCloseable {
       VoterTerm self,
       LogApplier applier,
       LogWatermark mark,
-      SegmentWriter writer) {
+      SegmentWriter writer,
+      DiskAccess disks) {
+    this.disks = disks;
     this.group = group;
     this.files = files;
     this.self = self;
@@ -87,7 +91,7 @@ public final class StandaloneLog implements ReplicatedLog, AutoCloseable {
    *
    * @throws DamagedLogException when acknowledged entries are missing
    */
-  static StandaloneLog open(RaftFolder folder, String group, LogApplier applier)
+  static StandaloneLog open(RaftFolder folder, String group, LogApplier applier, DiskAccess disks)
       throws IOException {
     var id = RaftFolder.groupId(group);
     var files = folder.log(id);
@@ -105,7 +109,7 @@ public final class StandaloneLog implements ReplicatedLog, AutoCloseable {
         folder.setFormed(id);
       }
       var self = new VoterTerm(peer.toString(), StandaloneVote.term(files, peer));
-      return new StandaloneLog(group, files, self, applier, mark, writer);
+      return new StandaloneLog(group, files, self, applier, mark, writer, disks);
     } catch (IOException | RuntimeException failed) {
       mark.close();
       throw failed;
@@ -175,6 +179,7 @@ public final class StandaloneLog implements ReplicatedLog, AutoCloseable {
       appended[at] = copies.get(at).append(entry);
     }
     writingSince = begun;
+    disks.beforeFlush();
     writer.append(entry);
     if (appended.length > 0) {
       writingSince = 0;

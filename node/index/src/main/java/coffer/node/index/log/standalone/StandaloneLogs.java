@@ -9,6 +9,7 @@ import coffer.node.index.log.file.SegmentFile;
 import coffer.node.index.log.file.SegmentWriter;
 import coffer.node.index.log.raft.RaftFolder;
 import coffer.node.index.log.raft.RatisServer;
+import coffer.node.runtime.DiskAccess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -37,13 +38,14 @@ public final class StandaloneLogs implements ReplicatedLogs {
    * @throws UncheckedIOException when the logs cannot be opened
    * @throws DamagedLogException when one has lost acknowledged entries
    */
-  public static StandaloneLogs open(Path directory, Map<String, ? extends LogApplier> groups) {
+  public static StandaloneLogs open(
+      Path directory, Map<String, ? extends LogApplier> groups, DiskAccess disks) {
     var opened = new StandaloneLogs(new LinkedHashMap<>());
     try {
       var folder = RaftFolder.made(directory);
       for (var group : groups.entrySet()) {
         opened.logs.put(
-            group.getKey(), StandaloneLog.open(folder, group.getKey(), group.getValue()));
+            group.getKey(), StandaloneLog.open(folder, group.getKey(), group.getValue(), disks));
       }
       return opened;
     } catch (IOException e) {

@@ -68,7 +68,7 @@ final class FlushedAppendsTest {
     var newcomer = TestCluster.newcomer(folder);
     logs = newcomer.logs();
     disk = LogDisk.under(logs);
-    var addresses = new PeerAddresses(newcomer.transport().locations());
+    var addresses = new PeerAddresses(newcomer.transport());
     gates = new GatedServer(Map.of("g", newcomer.group()), addresses);
     follower = gates.around(disk.server());
   }

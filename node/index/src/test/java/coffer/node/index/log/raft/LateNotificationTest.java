@@ -35,7 +35,7 @@ final class LateNotificationTest {
     var newcomer = TestCluster.newcomer(folder);
     try (var logs = newcomer.logs()) {
       var server = LogDisk.under(logs).server();
-      var addresses = new PeerAddresses(newcomer.transport().locations());
+      var addresses = new PeerAddresses(newcomer.transport());
       var replica = new GatedServer(Map.of("g", newcomer.group()), addresses).around(server);
       replica.installSnapshot(notification(server, "later", 10, 245));
       var reply = replica.installSnapshot(notification(server, "deposed", 9, 230));
@@ -51,7 +51,7 @@ final class LateNotificationTest {
     var newcomer = TestCluster.newcomer(folder);
     try (var logs = newcomer.logs()) {
       var server = LogDisk.under(logs).server();
-      var addresses = new PeerAddresses(newcomer.transport().locations());
+      var addresses = new PeerAddresses(newcomer.transport());
       var replica = new GatedServer(Map.of("g", newcomer.group()), addresses).around(server);
       replica.installSnapshot(notification(server, "first", 10, 245));
       replica.installSnapshot(notification(server, "first", 10, 230));

@@ -3,9 +3,6 @@ package coffer.node.index.log.raft;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import org.junit.jupiter.api.Test;
 
 class PausedLeaderTest {
@@ -22,15 +19,5 @@ class PausedLeaderTest {
     assertFalse(voter.denies("a", _ -> true));
     now++;
     assertFalse(voter.denies("b", _ -> true));
-  }
-
-  @Test
-  void aProcessThatAcceptsNothingStillListensUntilItEnds() throws IOException {
-    String address;
-    try (var paused = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-      address = "127.0.0.1:" + paused.getLocalPort();
-      assertTrue(PausedLeader.listens(address));
-    }
-    assertFalse(PausedLeader.listens(address));
   }
 }

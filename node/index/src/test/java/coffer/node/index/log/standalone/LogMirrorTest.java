@@ -8,6 +8,7 @@ import coffer.node.index.database.IndexRows;
 import coffer.node.index.log.raft.RaftFolder;
 import coffer.node.index.row.RowChanges;
 import coffer.node.index.row.RowKeys;
+import coffer.node.runtime.DiskAccess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +31,9 @@ final class LogMirrorTest {
   @BeforeEach
   void open() throws IOException {
     rows = new IndexRows(folder.resolve("rows"));
-    log = StandaloneLog.open(RaftFolder.made(folder.resolve("raft")), "region", rows);
+    log =
+        StandaloneLog.open(
+            RaftFolder.made(folder.resolve("raft")), "region", rows, DiskAccess.DIRECT);
     Files.createDirectories(new RaftFolder(folder.resolve("mirror")).log(log.id()));
   }
 

@@ -13,6 +13,7 @@ import coffer.node.index.log.Notebook;
 import coffer.node.index.log.ProposalException;
 import coffer.node.index.log.ReplicatedLog;
 import coffer.node.index.log.TestCluster;
+import coffer.node.runtime.DiskAccess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -78,7 +79,7 @@ final class StandaloneLogsTest {
   }
 
   private StandaloneLogs start(LogApplier a, LogApplier b) {
-    return StandaloneLogs.open(folder, Map.of("a", a, "b", b));
+    return StandaloneLogs.open(folder, Map.of("a", a, "b", b), DiskAccess.DIRECT);
   }
 
   private static byte[] bytes(String text) {
