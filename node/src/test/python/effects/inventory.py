@@ -13,7 +13,8 @@ CHECKOUT = pathlib.Path(__file__).parents[5]
 MODULES = [pom.parent for top in ("kms-actor", "http-api", "node") for at in ("", "*/") for pom in (CHECKOUT / top).glob(at + "pom.xml")]
 # What the gateway calls requests that have a table of their own, or no route.
 SERVICES = {"SQS", "KMS", "STS", "CloudTrail", "Admin", "Console", "Health", "None"}
-REPEATED = re.compile(r'(?:\bevery|\.onDemand|\.once|(?:orkers|tasks)(?:\(\))?\s*\.add)\((?:[^";{]*?,)?\s*"([^"]+)"')
+REPEATED = re.compile(r'(?:\bevery|\.onDemand|\.once|(?:orkers|tasks)(?:\(\))?\s*\.add)'
+                      r'\((?:(?:[^";{]|\("[^"]*"\))*?,)?\s*"([^"]+)"')
 THREAD = re.compile(r"Thread\.of(Virtual|Platform)|new Thread\(|startVirtualThread|(schedule|startTimer)(With|At)Fixed"
                     r"|orkers\s*\.(add|every|once|onDemand)\(")
 
