@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import coffer.node.index.log.file.LogFiles;
 import coffer.node.index.log.file.LogWatermark;
+import coffer.node.index.log.file.SegmentFile;
 import coffer.node.index.log.raft.RatisLog;
 import coffer.node.index.log.standalone.StandaloneLogs;
 import coffer.node.runtime.DiskAccess;
@@ -25,6 +27,8 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests of start-up with a damaged or incomplete log. */
 final class LogDamageTest {
@@ -117,6 +121,20 @@ final class LogDamageTest {
       assertTrue(server.replicatedLog("a").leadership().leader());
       assertEquals(TEXTS, memory.texts());
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "\0\0\0\0\0\0\0\0\0", "Raft", "RaftLog1d123"})
+  void tornFirstWriteOfANewLogIsDroppedUnlessAnEntryWasAcknowledged(String left)
+      throws IOException {
+    var segment = Files.createDirectory(folder.resolve("current")).resolve("log_inprogress_0");
+    Files.writeString(segment, left);
+    assertThrows(
+        DamagedLogException.class,
+        () -> LogFiles.check(folder, LogPosition.NONE, new LogPosition(1, 1)));
+
+    LogFiles.check(folder, LogPosition.NONE, LogPosition.NONE);
+    assertEquals(List.of(), SegmentFile.in(segment.getParent()));
   }
 
   @Test

@@ -216,7 +216,8 @@ public final class LogFiles {
   private static void mend(SegmentFile segment, LogSegment found, long acknowledged)
       throws IOException {
     var lastGood = segment.first() + found.entries() - 1;
-    if (segment.open() ? lastGood < acknowledged : lastGood != segment.last()) {
+    // The index 0 also stands for no entry at all, so a new log may have lost its very first write.
+    if (segment.open() ? Math.max(0, lastGood) < acknowledged : lastGood != segment.last()) {
       throw new DamagedLogException(
           segment.path()
               + " is damaged at byte "
