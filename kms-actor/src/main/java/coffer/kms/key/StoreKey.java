@@ -5,6 +5,8 @@ import coffer.kms.ring.KeyRecord;
 import coffer.kms.ring.KeySpec;
 import coffer.kms.ring.KeyState;
 import coffer.kms.ring.KeyUsage;
+import coffer.stage.Reason;
+import coffer.stage.StageFailure;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +41,17 @@ public final class StoreKey {
               }
               var key = newKey();
               return KeyRingTransaction.Change.of(kms.table().storeKeyCreation(key), key);
-            });
+            })
+        .exceptionally(StoreKey::unstored);
+  }
+
+  /** The first object of a store may meet a full disk, or an index without a quorum. */
+  private static KeyRecord unstored(Throwable failure) {
+    throw StageFailure.cause(failure) instanceof KmsException refused
+        ? refused
+        : new KmsException(
+            KmsException.Code.DependencyTimeoutException,
+            "The store's own key cannot be saved: " + Reason.of(failure));
   }
 
   private KeyRecord newKey() {

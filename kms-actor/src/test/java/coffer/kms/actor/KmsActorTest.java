@@ -217,6 +217,14 @@ final class KmsActorTest {
   }
 
   @Test
+  void firstObjectOnAFullDiskIsToldToTryAgain() {
+    kms.ring.failWrites(new IllegalStateException("The disk is full."));
+    refused(
+        Code.DependencyTimeoutException,
+        keys.seal(Purpose.STORE, "", Map.of("bucket", "b1"), alice));
+  }
+
+  @Test
   void rotatedKeyDecryptsOlderKeys() {
     var under = bucketKey();
     var issued = get(keys.issue(under, BINDING, alice));
