@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Shows, in one lab, that each fault does what it says and that it ends. The last one leaves a
@@ -276,6 +278,22 @@ final class LocalLabIT {
     awaitReportedEnd(pause);
     assertTrue(write(1, HERE).failed());
     lab.inject("node-paused z1n1");
+    lab.heal();
+    requireDone(write(1, HERE));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"node-restarted z1n1", "node-killed z1n1 for 100ms"})
+  @Order(1)
+  void faultsInsideANodeOutlastItsProcess(String end) throws IOException, InterruptedException {
+    lab.inject("disk-full z1n1");
+    lab.inject(end);
+    // The next process does not listen yet.
+    lab.inject("disk-slow z1n1 1ms");
+    while (!soon(() -> read(1, HERE))) {
+      Thread.sleep(100);
+    }
+    assertTrue(write(1, HERE).body().contains("disk"));
     lab.heal();
     requireDone(write(1, HERE));
   }

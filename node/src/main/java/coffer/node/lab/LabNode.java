@@ -47,11 +47,12 @@ public final class LabNode {
     }
     var file = Path.of(controlFile);
     var time = new LabTime(file.resolveSibling("advances"));
-    var faults = new NodeFaults();
+    var faults = new NodeFaults(file.resolveSibling(file.getFileName() + ".conditions"));
     var steps = new LabSteps(time, faults);
     LabControl.start(file, steps);
-    // From here on, the lab announces each change of the file.
+    // From here on, the lab announces each change of the two files.
     time.follow();
+    faults.follow();
     var clocks = new Clocks(wall, Uptime.ofMachine(), time, time::ofRetention);
     return new Platform(clocks, Ports.SOCKETS, faults, faults, faults, steps::started);
   }

@@ -1,9 +1,7 @@
 package coffer.node.lab;
 
-import coffer.node.peer.route.WireJson;
 import coffer.node.start.RunningParts;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -43,10 +41,7 @@ final class LabSteps {
   /** Takes a step, and returns its result as a line of text. Blocks. */
   String take(String step, String argument) throws IOException {
     switch (step) {
-      case "conditions" ->
-          faults.set(
-              WireJson.parse(
-                  argument.getBytes(StandardCharsets.UTF_8), NodeFaults.Conditions.class));
+      case "follow-conditions" -> faults.follow();
       case "follow-clock" -> time.follow();
       case "end-retention" -> time.endRetention();
       case "run-due" -> DUE_BY_DATE.forEach(name -> parts().workers().runNow(name, RUN_MAX));

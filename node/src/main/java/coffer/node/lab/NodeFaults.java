@@ -2,11 +2,13 @@ package coffer.node.lab;
 
 import coffer.kms.actor.KmsActorClient;
 import coffer.kms.service.KmsLink;
+import coffer.node.peer.route.WireJson;
 import coffer.node.runtime.DiskAccess;
 import coffer.outbound.TargetNetwork;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.file.FileStore;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -17,6 +19,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * The disks, the key service and the targets of a lab's node. They work as usual unless the lab has
@@ -29,7 +32,7 @@ final class NodeFaults implements DiskAccess, KmsLink, TargetNetwork {
   private static final Duration HUNG_PAUSE = Duration.ofMillis(50);
 
   /**
-   * All faults that are under way in the node, as the lab sends them in JSON. A drive is named by
+   * All faults that are under way in the node, as the lab writes them in JSON. A drive is named by
    * its folder.
    *
    * @param slowDrives the delay of each use, in milliseconds
@@ -51,14 +54,33 @@ final class NodeFaults implements DiskAccess, KmsLink, TargetNetwork {
   /** A full drive refuses chunks, while the index in the same folder keeps its reserve. */
   private final Set<Path> chunkStores = ConcurrentHashMap.newKeySet();
 
+  private final Path file;
   private volatile Conditions conditions = Conditions.NONE;
 
-  /** Replaces all faults, and returns when the new ones hold. */
-  void set(Conditions next) {
-    var before = conditions;
-    conditions = next;
-    if (next.diskFull() != before.diskFull()) {
-      pause(MEASURED_AGAIN);
+  /** One reading of the file at a time, so that an older one never replaces a newer. */
+  private final ReentrantLock reading = new ReentrantLock();
+
+  /**
+   * @param file has the conditions, so that they outlast the node's process
+   */
+  NodeFaults(Path file) {
+    this.file = file;
+  }
+
+  /** Reads the file again, and returns when its faults hold. */
+  void follow() throws IOException {
+    reading.lock();
+    try {
+      var before = conditions;
+      conditions =
+          Files.exists(file)
+              ? WireJson.parse(Files.readAllBytes(file), Conditions.class)
+              : Conditions.NONE;
+      if (conditions.diskFull() != before.diskFull()) {
+        pause(MEASURED_AGAIN);
+      }
+    } finally {
+      reading.unlock();
     }
   }
 

@@ -6,6 +6,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 
 /**
  * The way to the control port of each node, by the files in a folder. The node's side is the
@@ -36,6 +37,15 @@ public final class NodeControls {
   /** Returns the file from which all nodes read the advances of the clock. */
   public Path advances() {
     return folder.resolve("advances");
+  }
+
+  /**
+   * Replaces the file from which a node reads its faults, when it starts and when it is told to.
+   */
+  public void writeConditions(NodeId node, String json) throws IOException {
+    var file = folder.resolve(node.name() + ".conditions");
+    var aside = Files.writeString(file.resolveSibling(file.getFileName() + ".new"), json);
+    Files.move(aside, file, StandardCopyOption.ATOMIC_MOVE);
   }
 
   /** Whether the node's process has come far enough to take requests. */

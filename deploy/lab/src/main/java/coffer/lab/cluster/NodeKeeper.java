@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,18 +18,23 @@ public final class NodeKeeper implements AutoCloseable {
   private static final long STARTS_APART_NS = Duration.ofSeconds(2).toNanos();
 
   private final LocalCluster cluster;
-  private final Consumer<NodeId> onReturn;
+  private final Resumption resumption;
   private final Map<NodeId, Kept> nodes = new LinkedHashMap<>();
   private final Thread checks = Thread.ofVirtual().name("node-keeper").unstarted(this::check);
 
+  /** What must follow the end of a pause. If it fails, so does the end of the fault. */
+  public interface Resumption {
+    void resumed(NodeId node) throws IOException;
+  }
+
   /**
    * @param cluster whose nodes all run
-   * @param onReturn is called when a node was started, or goes on after a pause
+   * @param resumption is called when a node goes on after a pause
    * @param restarts whether to start a node again that has ended by itself
    */
-  public NodeKeeper(LocalCluster cluster, Consumer<NodeId> onReturn, boolean restarts) {
+  public NodeKeeper(LocalCluster cluster, Resumption resumption, boolean restarts) {
     this.cluster = cluster;
-    this.onReturn = onReturn;
+    this.resumption = resumption;
     cluster.nodesByZone().nodes().forEach(node -> nodes.put(node, new Kept(node)));
     if (restarts) {
       checks.start();
@@ -122,7 +126,7 @@ public final class NodeKeeper implements AutoCloseable {
     private synchronized void resume() throws IOException {
       if (--paused == 0 && cluster.alive(node)) {
         cluster.resume(node);
-        onReturn.accept(node);
+        resumption.resumed(node);
       }
     }
 
@@ -150,7 +154,6 @@ public final class NodeKeeper implements AutoCloseable {
     private void start() throws IOException {
       cluster.launch(node);
       startedAt = System.nanoTime();
-      onReturn.accept(node);
     }
 
     synchronized boolean responds() {

@@ -46,7 +46,7 @@ public final class FaultInjector implements AutoCloseable {
     this.cluster = cluster;
     this.traffic = traffic;
     this.conditions = new NodeConditions(this::set);
-    this.keeper = new NodeKeeper(cluster, this::restore, restarts);
+    this.keeper = new NodeKeeper(cluster, this::announceConditions, restarts);
     this.keys = new KeyStates(root(cluster));
   }
 
@@ -245,26 +245,29 @@ public final class FaultInjector implements AutoCloseable {
     clocks.put(node, offset);
   }
 
-  /** A node that is down or paused gets its conditions when it returns. */
-  private void set(NodeId node, String text) throws IOException {
-    if (!keeper.responds(node)) {
+  private void set(NodeId node, String json) throws IOException {
+    cluster.controls().writeConditions(node, json);
+    announceConditions(node);
+  }
+
+  /**
+   * A node that does not listen yet reads them by itself, and a paused one is told when it goes on.
+   */
+  private void announceConditions(NodeId node) throws IOException {
+    if (!takesSteps(node)) {
       return;
     }
     try {
-      cluster.controls().ask(node, "conditions", text);
+      cluster.controls().ask(node, "follow-conditions", "");
     } catch (IOException failed) {
-      if (keeper.responds(node)) {
+      if (takesSteps(node)) {
         throw failed;
       }
     }
   }
 
-  private void restore(NodeId node) {
-    try {
-      conditions.restore(node);
-    } catch (IOException failed) {
-      System.out.println("lab: " + node + " starts without its faults: " + failed.getMessage());
-    }
+  private boolean takesSteps(NodeId node) {
+    return keeper.responds(node) && cluster.controls().listens(node);
   }
 
   /** Starts no more nodes that have ended. */

@@ -65,6 +65,12 @@ public final class FaultWords {
 
   private DriveId drive(int skipped) {
     var name = word("a drive");
+    if (skipped > 0
+        && topology.nodes().stream()
+            .anyMatch(node -> topology.drivesOf(node).getFirst().toString().equals(name))) {
+      throw new IllegalArgumentException(
+          name + " is a data folder: this fault needs a further drive, which --drives adds");
+    }
     var drives =
         topology.nodes().stream()
             .flatMap(node -> topology.drivesOf(node).stream().skip(skipped))

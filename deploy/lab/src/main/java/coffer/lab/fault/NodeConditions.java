@@ -3,20 +3,23 @@ package coffer.lab.fault;
 import coffer.lab.cluster.LabJson;
 import coffer.lab.cluster.NodeId;
 import coffer.lab.cluster.NodeNetwork.Undo;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /**
  * The conditions inside the nodes that faults have set: slow and full disks, a key service that is
  * slow or down, and targets that cannot be reached. They hold for restarted nodes too.
  */
 final class NodeConditions {
-  private final Map<NodeId, List<Condition>> conditions = new ConcurrentHashMap<>();
+  @GuardedBy("this")
+  private final Map<NodeId, List<Condition>> conditions = new HashMap<>();
+
   private final NodeSetter nodes;
 
   /** A condition of a node. */
@@ -38,7 +41,7 @@ final class NodeConditions {
     record Unreachable(String target) implements Condition {}
   }
 
-  /** Sets the conditions of a running node. */
+  /** Sets the conditions of a node, also for its next start. */
   interface NodeSetter {
     /**
      * @param text all its conditions, in JSON
@@ -52,42 +55,26 @@ final class NodeConditions {
 
   /** Adds a condition until it is undone. */
   Undo add(NodeId node, Condition condition) throws IOException {
-    change(node, condition, true);
+    Undo undo = () -> change(node, present -> present.remove(condition));
     try {
-      nodes.set(node, text(node));
+      change(node, present -> present.add(condition));
     } catch (IOException failed) {
-      change(node, condition, false);
+      // The node's next start must not find a fault that was never injected.
+      undo.undo();
       throw failed;
     }
-    return () -> {
-      change(node, condition, false);
-      nodes.set(node, text(node));
-    };
+    return undo;
   }
 
-  private void change(NodeId node, Condition condition, boolean added) {
-    conditions.compute(
-        node,
-        (same, present) -> {
-          var changed = present == null ? new ArrayList<Condition>() : new ArrayList<>(present);
-          if (added) {
-            changed.add(condition);
-          } else {
-            changed.remove(condition);
-          }
-          return changed;
-        });
-  }
-
-  /** Sets the conditions of a node that was just started, or paused while they changed. */
-  void restore(NodeId node) throws IOException {
-    if (conditions.containsKey(node)) {
-      nodes.set(node, text(node));
-    }
+  private synchronized void change(NodeId node, Consumer<List<Condition>> change)
+      throws IOException {
+    var present = conditions.computeIfAbsent(node, _ -> new ArrayList<>());
+    change.accept(present);
+    nodes.set(node, text(present));
   }
 
   /** The conditions of a node as it takes them. Delays of the same thing add up. */
-  private String text(NodeId node) throws IOException {
+  private static String text(List<Condition> conditions) throws IOException {
     long flush = 0;
     long keys = 0;
     boolean full = false;
@@ -96,7 +83,7 @@ final class NodeConditions {
     var hung = new ArrayList<String>();
     var filled = new ArrayList<String>();
     var unreachable = new ArrayList<String>();
-    for (var condition : conditions.getOrDefault(node, List.of())) {
+    for (var condition : conditions) {
       switch (condition) {
         case Condition.FlushDelay(var millis) -> flush += millis;
         case Condition.KeysDelay(var millis) -> keys += millis;
