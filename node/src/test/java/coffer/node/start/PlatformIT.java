@@ -54,7 +54,7 @@ final class PlatformIT {
   }
 
   private static Node start(NodeConfiguration configuration, Platform platform) {
-    return Node.start(configuration, platform, Supervision.byCaller(() -> {})).node();
+    return Node.startFirst(configuration, platform, Supervision.byCaller(() -> {})).node();
   }
 
   private static Platform platform(

@@ -38,10 +38,13 @@ record BackgroundTasks(Optional<Runnable> collectGarbage) {
     } else {
       housekeeping.interrupt();
     }
-    housekeeping.every(
-        Listeners.REVIEW_INTERVAL,
-        "review of listeners",
-        () -> s3.listeners().review().toCompletableFuture().join());
+    store
+        .run()
+        .workers("review of listeners")
+        .every(
+            Listeners.REVIEW_INTERVAL,
+            "review of listeners",
+            () -> s3.listeners().review().toCompletableFuture().join());
     return new BackgroundTasks(Optional.of(collectGarbage));
   }
 

@@ -14,15 +14,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A running node. {@link #startIn} lists the phases of its start. Each phase adds the parts that it
- * starts to the {@link StopOrder}, so the stop is the start in reverse.
+ * A running node. {@link StartAttempts} locks its folder, which is the first phase of a start, and
+ * {@link #startIn} lists the others. Each phase adds the parts that it starts to the {@link
+ * StopOrder}, so the stop is the start in reverse.
  */
 public final class Node implements AutoCloseable {
-  private final LockedFolder folder;
+  private final LockedFolder locked;
   private final NodeRole role;
 
-  private Node(LockedFolder folder, NodeRole role) {
-    this.folder = folder;
+  private Node(LockedFolder locked, NodeRole role) {
+    this.locked = locked;
     this.role = role;
   }
 
@@ -37,7 +38,8 @@ public final class Node implements AutoCloseable {
       Node node, int port, Optional<RootCredentials> rootCredentials, Optional<String> authority) {}
 
   /**
-   * Starts a node. Blocks until it serves requests.
+   * Starts a node for a program that closes and restarts it itself; {@code coffer serve} has a
+   * {@link NodeSupervisor} for that. Blocks until the node serves requests.
    *
    * @param restart called, on any thread, when the node must be closed and started again
    * @throws RuntimeException when a part cannot start; started parts are stopped again
@@ -46,7 +48,7 @@ public final class Node implements AutoCloseable {
     var remembered = new RememberedStore(configuration);
     var expected = remembered.configuration();
     return remembered.open(
-        () -> start(expected, Platform.ofMachine(clock), Supervision.byCaller(restart)),
+        () -> startFirst(expected, Platform.ofMachine(clock), Supervision.byCaller(restart)),
         started -> started.node().folder());
   }
 
@@ -59,7 +61,7 @@ public final class Node implements AutoCloseable {
   }
 
   /** The first start in a process, which waits for disks that are mounted late. */
-  static Started start(
+  static Started startFirst(
       NodeConfiguration configuration, Platform platform, Supervision supervision) {
     LateMounts.await(configuration);
     DataFolder.requireNoRestore(configuration.data());
@@ -78,16 +80,16 @@ public final class Node implements AutoCloseable {
   Started startAgain(NodeConfiguration given) {
     var added = role.drivesAtStop().stream().filter(path -> !path.equals(given.data().normalize()));
     var all = Stream.concat(given.drives().stream(), added).distinct().toList();
-    var run = folder.run();
+    var run = locked.run();
     return new StartAttempts(
-            run.platform(), run.supervision(), Optional.of(folder.data().clusterId()))
+            run.platform(), run.supervision(), Optional.of(locked.data().clusterId()))
         .start(given.withDrives(all), Node::startIn);
   }
 
   /** The phases after the first, which has locked the folder. Each needs those before it. */
   private static Started startIn(LockedFolder locked) {
-    var folder = OpenedFolder.open(locked);
-    var store = OpenedStore.open(folder);
+    var opened = OpenedFolder.open(locked);
+    var store = OpenedStore.open(opened);
     var services = NodeServices.start(store);
     var gateway = NodeGateway.assemble(services);
     var background = BackgroundTasks.start(gateway);
@@ -96,18 +98,18 @@ public final class Node implements AutoCloseable {
     return new Started(
         new Node(locked, store.role()),
         port.port(),
-        folder.generatedCredentials(),
+        opened.generatedCredentials(),
         store.certificateToTrust());
   }
 
   /** The folder with its keys, log and index: the data folder, or a mirror of it. */
   public Path folder() {
-    return folder.homePath();
+    return locked.homePath();
   }
 
   /** The workers that have not ended. Never blocks. */
   List<WorkerStatus> workers() {
-    return folder.run().workers().status();
+    return locked.run().workers().status();
   }
 
   boolean isStandalone() {
@@ -117,6 +119,6 @@ public final class Node implements AutoCloseable {
   /** Drains the node as its settings say, and stops all parts in reverse order. */
   @Override
   public void close() {
-    folder.stopNode();
+    locked.stopNode();
   }
 }

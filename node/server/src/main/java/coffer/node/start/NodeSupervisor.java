@@ -82,7 +82,7 @@ public final class NodeSupervisor implements AutoCloseable {
     Runnable displaced =
         () -> exit.exit(Cause.DISPLACED, "another folder has taken the place of " + data);
     return supervise(
-        Node.start(
+        Node.startFirst(
             configuration,
             platform,
             new Supervision(this::restart, displaced, () -> closed, true)));

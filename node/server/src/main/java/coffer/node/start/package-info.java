@@ -3,7 +3,8 @@
  * Each is a class, and takes the results of those before it:
  *
  * <ol>
- *   <li>{@link coffer.node.start.LockedFolder} locks the data folder.
+ *   <li>{@link coffer.node.start.LockedFolder} locks the data folder, once for each of the {@link
+ *       coffer.node.start.StartAttempts}.
  *   <li>{@link coffer.node.start.OpenedFolder} opens the root key, and upgrades the folder.
  *   <li>{@link coffer.node.start.OpenedStore} opens index and drives, in {@link
  *       coffer.node.start.StandaloneStart} or {@link coffer.node.start.MemberStart}.
