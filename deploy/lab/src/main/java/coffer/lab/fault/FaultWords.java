@@ -67,7 +67,7 @@ public final class FaultWords {
     var name = word("a drive");
     if (skipped > 0
         && topology.nodes().stream()
-            .anyMatch(node -> topology.drivesOf(node).getFirst().toString().equals(name))) {
+            .anyMatch(node -> topology.drivesOf(node).get(0).toString().equals(name))) {
       throw new IllegalArgumentException(
           name + " is a data folder: this fault needs a further drive, which --drives adds");
     }

@@ -40,7 +40,7 @@ final class PeerAddresses {
   private volatile @Nullable GrpcServicesImpl rpc;
 
   /**
-   * @param locations go before the addresses in a configuration
+   * @param transport its locations go before the addresses in a configuration
    */
   PeerAddresses(RaftTransport transport) {
     locations = transport.locations();
